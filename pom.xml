@@ -13,12 +13,12 @@
 
   <!-- Tests of drivers and ctl mostly wait, so those that keep a core busy come before them. -->
   <modules>
-    <module>join</module>
+    <module>common</module>
     <module>node</module>
-    <module>judge</module>
-    <module>classroom</module>
-    <module>drivers</module>
-    <module>ctl</module>
+    <module>labctl/checker</module>
+    <module>labctl/classroom</module>
+    <module>labctl/drivers</module>
+    <module>labctl/etcdctl</module>
     <module>labctl</module>
     <module>features</module>
   </modules>
@@ -119,23 +119,23 @@
       </dependency>
       <dependency>
         <groupId>org.turtlelab</groupId>
-        <artifactId>join</artifactId>
+        <artifactId>common</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>org.turtlelab</groupId>
-        <artifactId>join</artifactId>
+        <artifactId>common</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>org.turtlelab</groupId>
-        <artifactId>ctl</artifactId>
+        <artifactId>etcdctl</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>org.turtlelab</groupId>
-        <artifactId>ctl</artifactId>
+        <artifactId>etcdctl</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>
@@ -146,7 +146,7 @@
       </dependency>
       <dependency>
         <groupId>org.turtlelab</groupId>
-        <artifactId>judge</artifactId>
+        <artifactId>checker</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

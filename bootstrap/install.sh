@@ -92,7 +92,7 @@ by_bundle() {
     tar -C /usr/lib --no-same-owner --warning=no-unknown-keyword -xzf "$folder/turtlelab.tar.gz" ||
         fail "cannot unpack $folder/turtlelab.tar.gz: is there room? (df -h /usr)"
     use_system_java turtled turtlelab.node.app.AotTraining
-    use_system_java labctl turtlelab.labctl.rehearsal.LabctlAotTraining
+    use_system_java labctl turtlelab.labctl.aot.LabctlAotTraining
     chmod -R u=rwX,go=rX /usr/lib/turtled /usr/lib/labctl
     share=/usr/lib/turtled/share
     install -D -m 0644 "$share/turtled.service" /usr/lib/systemd/system/turtled.service

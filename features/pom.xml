@@ -52,7 +52,7 @@
     </dependency>
     <dependency>
       <groupId>org.turtlelab</groupId>
-      <artifactId>ctl</artifactId>
+      <artifactId>etcdctl</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
@@ -108,7 +108,7 @@
     </dependency>
     <dependency>
       <groupId>org.turtlelab</groupId>
-      <artifactId>join</artifactId>
+      <artifactId>common</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

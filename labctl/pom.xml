@@ -20,7 +20,7 @@
   <dependencies>
     <dependency>
       <groupId>org.turtlelab</groupId>
-      <artifactId>ctl</artifactId>
+      <artifactId>etcdctl</artifactId>
     </dependency>
     <dependency>
       <groupId>org.turtlelab</groupId>
@@ -28,7 +28,7 @@
     </dependency>
     <dependency>
       <groupId>org.turtlelab</groupId>
-      <artifactId>judge</artifactId>
+      <artifactId>checker</artifactId>
     </dependency>
     <dependency>
       <groupId>org.turtlelab</groupId>
@@ -36,7 +36,7 @@
     </dependency>
     <dependency>
       <groupId>org.turtlelab</groupId>
-      <artifactId>join</artifactId>
+      <artifactId>common</artifactId>
     </dependency>
     <dependency>
       <groupId>dnsjava</groupId>
@@ -85,13 +85,13 @@
     </dependency>
     <dependency>
       <groupId>org.turtlelab</groupId>
-      <artifactId>join</artifactId>
+      <artifactId>common</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.turtlelab</groupId>
-      <artifactId>ctl</artifactId>
+      <artifactId>etcdctl</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
@@ -124,7 +124,7 @@
       </resource>
       <!-- For installed packages; a checkout reads the folder itself. -->
       <resource>
-        <directory>../lessons</directory>
+        <directory>lessons</directory>
         <targetPath>turtlelab/labctl/lesson/lessons</targetPath>
       </resource>
     </resources>

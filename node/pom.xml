@@ -19,7 +19,7 @@
   <dependencies>
     <dependency>
       <groupId>org.turtlelab</groupId>
-      <artifactId>join</artifactId>
+      <artifactId>common</artifactId>
     </dependency>
     <dependency>
       <groupId>io.javalin</groupId>
@@ -102,7 +102,7 @@
     </dependency>
     <dependency>
       <groupId>org.turtlelab</groupId>
-      <artifactId>join</artifactId>
+      <artifactId>common</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

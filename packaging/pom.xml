@@ -56,7 +56,7 @@
                 </exec>
                 <exec executable="${project.basedir}/assemble" failonerror="true">
                   <env key="RELEASE_TIME" value="${project.build.outputTimestamp}"/>
-                  <arg line="labctl labctl turtlelab.labctl.rehearsal.LabctlAotTraining config turtle1 --lab ../../../lab.yaml"/>
+                  <arg line="labctl labctl turtlelab.labctl.aot.LabctlAotTraining config turtle1 --lab ../../../lab.yaml"/>
                 </exec>
               </target>
             </configuration>

@@ -9,7 +9,9 @@ import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
 
 /**
- * The runner of all scenarios. {@code -Dlab.engine=etcd} runs them on real etcd, {@code -Dcucumber.filter.name=…} selects some. Features run in parallel ({@code junit-platform.properties}), the scenarios of each sequentially.
+ * The runner of all scenarios. {@code -Dlab.engine=etcd} runs them on real etcd, {@code
+ * -Dcucumber.filter.name=…} selects some. Features run in parallel ({@code
+ * junit-platform.properties}), the scenarios of each sequentially.
  */
 @Suite
 @IncludeEngines("cucumber")

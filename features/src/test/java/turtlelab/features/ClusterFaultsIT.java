@@ -13,11 +13,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.base.ThoroughMode;
 import turtlelab.drivers.api.HostTools;
-import turtlelab.features.stage.CommandLineLab;
-import turtlelab.join.base.ThoroughMode;
+import turtlelab.features.fixture.CommandLineLab;
 import turtlelab.labctl.client.NodeClient;
-import turtlelab.labctl.fault.kind.FaultKind;
+import turtlelab.labctl.fault.model.FaultKind;
 
 /** Faults on whole clusters, through the command line. */
 class ClusterFaultsIT {
@@ -71,7 +71,8 @@ class ClusterFaultsIT {
 
     @Test
     void sixEtcdNodesElectALeaderWhileTheSeventhIsIsolated() throws Exception {
-        assumeTrue(HostTools.findMissing(System.getenv(), "etcd").isEmpty(), "etcd is not installed");
+        assumeTrue(
+                HostTools.findMissing(System.getenv(), "etcd").isEmpty(), "etcd is not installed");
         lab.succeed("up --nodes 7 --engine etcd");
         var first = lab.succeed("fault add isolate leader").replaceAll("(?s).*(turtle\\d).*", "$1");
 
@@ -82,7 +83,10 @@ class ClusterFaultsIT {
 
     private static boolean isHealthy(String url) {
         try (var http = NodeClient.transport()) {
-            return new NodeClient(http, url, Duration.ofSeconds(2)).health().toOptional().isPresent();
+            return new NodeClient(http, url, Duration.ofSeconds(2))
+                    .health()
+                    .toOptional()
+                    .isPresent();
         }
     }
 
@@ -117,7 +121,8 @@ class ClusterFaultsIT {
     }
 
     private static String randomFault(SplittableRandom random) {
-        var kinds = Stream.of(FaultKind.values()).filter(it -> it.usage().contains("NODES")).toList();
+        var kinds =
+                Stream.of(FaultKind.values()).filter(it -> it.usage().contains("NODES")).toList();
         var kind = kinds.get(random.nextInt(kinds.size()));
         var length = kind != FaultKind.RESTART && random.nextBoolean() ? " --for 300ms" : "";
         return kind + " turtle" + random.nextInt(1, 3) + length;

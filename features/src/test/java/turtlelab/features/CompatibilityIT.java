@@ -18,8 +18,8 @@ import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.commons.support.ReflectionSupport;
-import turtlelab.features.stage.CommandLineLab;
-import turtlelab.join.base.Json;
+import turtlelab.common.base.Json;
+import turtlelab.features.fixture.CommandLineLab;
 
 /**
  * Exit codes, JSON, stored files and Gherkin steps as recorded from release 13f3e079. Never edit
@@ -32,7 +32,7 @@ class CompatibilityIT {
     private static final Set<String> ENUMERATIONS = Set.of("verdict", "kind", "pace", "words");
 
     /** Keys whose values may be reworded. */
-    private static final Set<String> PROSE = Set.of("reason", "grounds", "goal", "sums", "warning", "cure");
+    private static final Set<String> PROSE = Set.of("reason", "grounds", "goal", "lines");
 
     @TempDir Path folder;
 
@@ -111,6 +111,8 @@ class CompatibilityIT {
         }
         var key = path.substring(path.lastIndexOf('/') + 1);
         boolean expires = json.asText().equals("good"); // a certificate's state
-return expires ? Stream.empty() : Stream.of(path + " = " + (exact.test(key) ? json : json.getNodeType()));
+        return expires
+                ? Stream.empty()
+                : Stream.of(path + " = " + (exact.test(key) ? json : json.getNodeType()));
     }
 }

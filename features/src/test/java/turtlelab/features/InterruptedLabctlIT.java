@@ -19,12 +19,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.features.stage.BuiltPrograms;
-import turtlelab.join.base.Clock;
-import turtlelab.join.base.Deadline;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.Deadline;
+import turtlelab.features.fixture.BuiltPrograms;
 import turtlelab.labctl.dns.NodeRecords;
-import turtlelab.labctl.dns.server.DnsServer;
 import turtlelab.labctl.dns.server.DnsFaults;
+import turtlelab.labctl.dns.server.DnsServer;
 import turtlelab.labctl.dns.server.DnsZone;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
@@ -32,9 +32,7 @@ import turtlelab.labctl.lab.action.DownAction;
 import turtlelab.labctl.lab.action.TemporaryLab;
 import turtlelab.labctl.render.ProgressReporter;
 
-/**
- * Tests that interrupt or kill labctl mid-operation, using idle stub daemons.
- */
+/** Tests that interrupt or kill labctl mid-operation, using idle stub daemons. */
 @EnabledOnOs(OS.LINUX)
 class InterruptedLabctlIT {
 
@@ -50,14 +48,12 @@ class InterruptedLabctlIT {
             """;
 
     /**
- * Restores SIGINT in case the test runner ignores it: Java leaves an ignored signal ignored.
- */
+     * Restores SIGINT in case the test runner ignores it: Java leaves an ignored signal ignored.
+     */
     private static final List<String> ENABLE_SIGINT =
             List.of("/usr/bin/env", "--default-signal=INT");
 
-    /**
- * A daemon that ignores SIGTERM, so that stopping it blocks.
- */
+    /** A daemon that ignores SIGTERM, so that stopping it blocks. */
     private static final String IGNORES_SIGTERM = "#!/bin/sh\ntrap '' TERM\nexec sleep 300\n";
 
     private static final String EXITS_ON_SIGTERM = "#!/bin/sh\nexec sleep 300\n";
@@ -113,9 +109,7 @@ class InterruptedLabctlIT {
         return labctl.exitValue();
     }
 
-    /**
- * The running processes whose data directory is in this test's directory.
- */
+    /** The running processes whose data directory is in this test's directory. */
     private List<ProcessHandle> daemons() {
         return ProcessHandle.allProcesses().filter(this::isOurs).toList();
     }
@@ -134,9 +128,7 @@ class InterruptedLabctlIT {
         assertThat(kill.inheritIO().start().waitFor()).isZero();
     }
 
-    /**
- * Returns the final output.
- */
+    /** Returns the final output. */
     private String interruptedOutput(Process labctl) throws Exception {
         ctrlC(labctl);
         assertThat(awaitExit(labctl)).isEqualTo(130);
@@ -145,15 +137,17 @@ class InterruptedLabctlIT {
 
     private List<Path> labsOfTheBench() throws IOException {
         try (var files = Files.list(folder)) {
-            return files.filter(it -> it.getFileName().toString().startsWith(TemporaryLab.FOLDER_PREFIX))
+            return files.filter(
+                            it ->
+                                    it.getFileName()
+                                            .toString()
+                                            .startsWith(TemporaryLab.FOLDER_PREFIX))
                     .map(it -> it.resolve(".lab"))
                     .toList();
         }
     }
 
-    /**
- * Runs a second labctl, which finds what the first has left.
- */
+    /** Runs a second labctl, which finds what the first has left. */
     private void down() throws InterruptedException {
         var left = new LabFolder(state);
         var lab = LiveLab.on(left.recorded().orElseThrow(), left);
@@ -195,14 +189,16 @@ class InterruptedLabctlIT {
 
         var start = labctl("start");
         await(() -> hasPrinted("running already"));
-        assertThat(interruptedOutput(start)).startsWith("labctl: interrupted. Started nodes keep running");
+        assertThat(interruptedOutput(start))
+                .startsWith("labctl: interrupted. Started nodes keep running");
 
         var down = labctl("down", "--timeout", "300");
         for (int number = 1; number <= 3; number++) {
             var stopping = "turtle" + number + ": stopping";
             await(() -> hasPrinted(stopping));
         }
-        assertThat(interruptedOutput(down)).startsWith("labctl: interrupted. What is left stays recorded");
+        assertThat(interruptedOutput(down))
+                .startsWith("labctl: interrupted. What is left stays recorded");
         assertThat(daemons()).hasSize(3);
 
         down();
@@ -217,7 +213,8 @@ class InterruptedLabctlIT {
             var at = "127.2.37.1:" + server.address().getPort();
             var create = labctl("dns-cluster", "create", "--server", at);
             await(() -> daemons().size() == 3);
-            assertThat(interruptedOutput(create)).contains("labctl down` removes what was created so far");
+            assertThat(interruptedOutput(create))
+                    .contains("labctl down` removes what was created so far");
             assertThat(zone.records(Duration.ZERO)).hasSize(empty + 9);
             assertThat(awaitExit(labctl("down", "--timeout", "1"))).isZero();
         }

@@ -17,14 +17,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.base.Deadline;
+import turtlelab.common.base.Json;
+import turtlelab.common.base.ThoroughMode;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.features.stage.ScenarioTimeouts;
-import turtlelab.join.base.Deadline;
-import turtlelab.join.base.Json;
-import turtlelab.join.base.ThoroughMode;
+import turtlelab.features.fixture.ScenarioTimeouts;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.fault.FaultInjector;
-import turtlelab.labctl.fault.kind.FaultSpec;
+import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFolder;
@@ -35,17 +35,13 @@ import turtlelab.labctl.lab.action.StartAction;
 import turtlelab.labctl.lab.action.UpAction;
 import turtlelab.labctl.render.ProgressReporter;
 
-/**
- * Tests of the actual effect of process, disk and clock faults on turtled.
- */
+/** Tests of the actual effect of process, disk and clock faults on turtled. */
 class NodeFaultsIT {
 
     private static final Duration TIMEOUT = ScenarioTimeouts.ofSeconds(30);
     private static final NodeSpec NODE = new NodeSpec("turtle1", "127.0.89.2", "10.0.89.2");
 
-    /**
- * A path longer than a Unix socket address allows.
- */
+    /** A path longer than a Unix socket address allows. */
     private static final String DEEP = "deep".repeat(25);
 
     private LiveLab lab;
@@ -123,7 +119,10 @@ class NodeFaultsIT {
             assertThat(write()).isPresent();
         }
         inject("flip-byte all");
-        assertThatThrownBy(() -> new StartAction(lab, ProgressReporter.silent(), TIMEOUT).run(List.of(NODE)))
+        assertThatThrownBy(
+                        () ->
+                                new StartAction(lab, ProgressReporter.silent(), TIMEOUT)
+                                        .run(List.of(NODE)))
                 .hasMessageContaining("died right after its start")
                 .hasMessageContaining(".wal");
     }
@@ -147,9 +146,7 @@ class NodeFaultsIT {
                 Duration.between(Instant.now(), write().orElseThrow()).toSeconds() / 60.0);
     }
 
-    /**
- * The node's wall clock, derived from a new key's expiration; empty if the write fails.
- */
+    /** The node's wall clock, derived from a new key's expiration; empty if the write fails. */
     private Optional<Instant> write() {
         var put =
                 HttpRequest.newBuilder(URI.create(lab.endpoint(NODE) + "/v2/keys/k?value=v&ttl=1"))

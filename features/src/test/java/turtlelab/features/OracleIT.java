@@ -2,10 +2,11 @@ package turtlelab.features;
 
 import org.junit.platform.suite.api.BeforeSuite;
 import org.junit.platform.suite.api.Suite;
-import turtlelab.features.stage.ScenarioHooks;
+import turtlelab.features.fixture.ScenarioHooks;
 
 /**
- * A second run of all scenarios against real etcd, in a parallel process, which shows that they test etcd's behaviour and not our implementation. {@code -Doracle.skip} skips it.
+ * A second run of all scenarios against real etcd, in a parallel process, which shows that they
+ * test etcd's behaviour and not our implementation. {@code -Doracle.skip} skips it.
  */
 @Suite
 public class OracleIT extends AcceptanceIT {

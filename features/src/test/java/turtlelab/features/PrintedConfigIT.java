@@ -11,16 +11,14 @@ import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import turtlelab.ctl.stage.EtcdProcess;
-import turtlelab.features.stage.BuiltPrograms;
-import turtlelab.join.base.SimpleHttp;
-import turtlelab.join.base.ThoroughMode;
+import turtlelab.common.base.SimpleHttp;
+import turtlelab.common.base.ThoroughMode;
+import turtlelab.etcdctl.fixture.EtcdProcess;
+import turtlelab.features.fixture.BuiltPrograms;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.ProgramLocator;
 
-/**
- * Tests that the output of {@code labctl config --format} starts the node, on both engines.
- */
+/** Tests that the output of {@code labctl config --format} starts the node, on both engines. */
 class PrintedConfigIT {
 
     private static final int NET = 151;

@@ -32,14 +32,16 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.LabEventSource;
 import turtlelab.classroom.journal.EventJournal;
+import turtlelab.common.base.Deadline;
+import turtlelab.common.base.ThoroughMode;
+import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.features.stage.ScenarioTimeouts;
-import turtlelab.join.base.Deadline;
-import turtlelab.join.base.ThoroughMode;
-import turtlelab.join.motion.ClockSpeed;
+import turtlelab.features.fixture.ScenarioTimeouts;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.fault.FaultInjector;
-import turtlelab.labctl.fault.kind.FaultSpec;
+import turtlelab.labctl.fault.daemon.RelayControlClient;
+import turtlelab.labctl.fault.model.FaultSpec;
+import turtlelab.labctl.fault.relay.MessageEvent;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFolder;
@@ -49,19 +51,15 @@ import turtlelab.labctl.lab.RelayMode;
 import turtlelab.labctl.lab.action.DownAction;
 import turtlelab.labctl.lab.action.StartAction;
 import turtlelab.labctl.lab.action.UpAction;
-import turtlelab.labctl.lab.look.LabStatus;
-import turtlelab.labctl.lab.look.NodeReport;
-import turtlelab.labctl.motion.RaftEventSources;
-import turtlelab.labctl.motion.TimeController;
-import turtlelab.labctl.relay.MessageEvent;
+import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.setting.LabSettings;
+import turtlelab.labctl.slowmotion.RaftEventSources;
+import turtlelab.labctl.slowmotion.TimeController;
 import turtlelab.labctl.view.source.LabMonitor;
-import turtlelab.labctl.warden.RelayControlClient;
 
-/**
- * Tests on three real nodes whose clock is slowed, paused and stepped manually.
- */
+/** Tests on three real nodes whose clock is slowed, paused and stepped manually. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)
 class SlowMotionIT {
@@ -70,9 +68,7 @@ class SlowMotionIT {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     private static final int MAX_STEPS = 100;
 
-    /**
- * Timeouts long enough that a busy host causes no election.
- */
+    /** Timeouts long enough that a busy host causes no election. */
     private static final LabSettings SETTINGS = LabSettings.NONE.with("election-timeout", "3000");
 
     private final HttpClient http = NodeClient.transport();
@@ -143,13 +139,19 @@ class SlowMotionIT {
         assertThat(seen(LabEvent.Message.class).filter(it -> it.number() == append.number()))
                 .extracting(LabEvent.Message::fate)
                 .containsExactly(LabEvent.Delivery.HELD, LabEvent.Delivery.PASSED);
-        assertThat(seen(LabEvent.Clock.class)).extracting(LabEvent.Clock::rate).containsExactly(1.0, 0.0);
+        assertThat(seen(LabEvent.Clock.class))
+                .extracting(LabEvent.Clock::rate)
+                .containsExactly(1.0, 0.0);
     }
 
     @Test
     void anErrorCountedByTheInspectorAppearsInTheView() throws Exception {
         var journal =
-                new EventJournal(InstantSource.system(), lab.time(), POLL_INTERVAL, it -> seen.add(it.event()));
+                new EventJournal(
+                        InstantSource.system(),
+                        lab.time(),
+                        POLL_INTERVAL,
+                        it -> seen.add(it.event()));
         var leader = leader();
         try (var _ = new LabMonitor(() -> Optional.of(lab), journal, lab.time(), List.of())) {
             var deadline = Deadline.in(TIMEOUT, lab.time());
@@ -182,7 +184,8 @@ class SlowMotionIT {
         assertThat(term()).isGreaterThan(term);
         var heir = leader().name();
         await(() -> roles(heir).contains(LabEvent.RaftRole.LEADER));
-        assertThat(roles(heir)).containsSubsequence(LabEvent.RaftRole.ASKING, LabEvent.RaftRole.CANDIDATE);
+        assertThat(roles(heir))
+                .containsSubsequence(LabEvent.RaftRole.ASKING, LabEvent.RaftRole.CANDIDATE);
 
         seen.clear();
         faultInjector.healOwn();
@@ -193,7 +196,10 @@ class SlowMotionIT {
                                         .filter(it -> it.name().equals(old.name()))
                                         .count()
                                 > 3);
-        assertThat(seen(LabEvent.Patience.class).filter(it -> it.name().equals(old.name())).distinct())
+        assertThat(
+                        seen(LabEvent.Patience.class)
+                                .filter(it -> it.name().equals(old.name()))
+                                .distinct())
                 .as("its time stands, too")
                 .hasSize(1);
     }
@@ -234,16 +240,16 @@ class SlowMotionIT {
         assertThat(post(leader, "/v3/lease/grant", "{\"ID\":7,\"TTL\":5}")).contains("\"7\"");
         time.set(ClockSpeed.HAND);
         var write = put(leader, "patient");
-        assertThat(Deadline.in(Duration.ofSeconds(13), lab.time()).await(POLL_INTERVAL, write::isDone))
+        assertThat(
+                        Deadline.in(Duration.ofSeconds(13), lab.time())
+                                .await(POLL_INTERVAL, write::isDone))
                 .isFalse();
         time.set(ClockSpeed.FULL);
         assertThat(write.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS).statusCode()).isEqualTo(201);
         assertThat(post(leader, "/v3/lease/timetolive", "{\"ID\":7}")).contains("grantedTTL");
     }
 
-    /**
- * Delivers any older messages that are queued ahead.
- */
+    /** Delivers any older messages that are queued ahead. */
     private MessageEvent stepUntilHeld(String kind, long index) throws InterruptedException {
         var deadline = Deadline.in(TIMEOUT, lab.time());
         while (!deadline.isOver()) {
@@ -311,7 +317,11 @@ class SlowMotionIT {
     }
 
     private long term() throws InterruptedException {
-        return LabStatus.settled(lab, TIMEOUT).leader().flatMap(NodeReport::status).orElseThrow().term();
+        return LabStatus.settled(lab, TIMEOUT)
+                .leader()
+                .flatMap(NodeReport::status)
+                .orElseThrow()
+                .term();
     }
 
     private CompletableFuture<HttpResponse<String>> put(NodeSpec node, String key) {
@@ -329,7 +339,9 @@ class SlowMotionIT {
     }
 
     private void await(BooleanSupplier condition) throws InterruptedException {
-        assertThat(Deadline.in(TIMEOUT, lab.time()).await(POLL_INTERVAL, condition)).as("in time").isTrue();
+        assertThat(Deadline.in(TIMEOUT, lab.time()).await(POLL_INTERVAL, condition))
+                .as("in time")
+                .isTrue();
     }
 
     private List<LabEventSource> sources() {

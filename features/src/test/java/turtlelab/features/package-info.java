@@ -1,6 +1,4 @@
-/**
- * Acceptance tests: user-facing guarantees as scenarios that run against a real lab.
- */
+/** Acceptance tests: user-facing guarantees as scenarios that run against a real lab. */
 @NullMarked
 package turtlelab.features;
 

@@ -1,6 +1,4 @@
-/**
- * {@code labctl}: creates a lab of nodes, injects and heals faults, and explains what happens.
- */
+/** {@code labctl}: creates a lab of nodes, injects and heals faults, and explains what happens. */
 @NullMarked
 package turtlelab.labctl;
 

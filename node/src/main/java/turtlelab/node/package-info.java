@@ -1,6 +1,4 @@
-/**
- * {@code turtled}: a strongly consistent key-value node that is compatible with etcd's API.
- */
+/** {@code turtled}: a strongly consistent key-value node that is compatible with etcd's API. */
 @NullMarked
 package turtlelab.node;
 

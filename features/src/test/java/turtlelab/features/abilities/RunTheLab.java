@@ -2,13 +2,11 @@ package turtlelab.features.abilities;
 
 import net.serenitybdd.screenplay.Ability;
 import net.serenitybdd.screenplay.Actor;
-import turtlelab.features.stage.MembershipFixture;
-import turtlelab.features.stage.LabSlot;
-import turtlelab.features.stage.ScenarioLab;
+import turtlelab.features.fixture.LabSlot;
+import turtlelab.features.fixture.MembershipFixture;
+import turtlelab.features.fixture.ScenarioLab;
 
-/**
- * The Screenplay ability of an operator to start, kill, add and inspect nodes.
- */
+/** The Screenplay ability of an operator to start, kill, add and inspect nodes. */
 public final class RunTheLab implements Ability {
 
     private final LabSlot slot;

@@ -10,13 +10,11 @@ import net.serenitybdd.screenplay.Ability;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.HasTeardown;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.features.stage.LabSlot;
-import turtlelab.features.stage.RunningEtcdctl;
+import turtlelab.features.fixture.LabSlot;
+import turtlelab.features.fixture.RunningEtcdctl;
 import turtlelab.labctl.cert.CertSubject;
 
-/**
- * The Screenplay ability to run labctl's etcdctl, including background commands.
- */
+/** The Screenplay ability to run labctl's etcdctl, including background commands. */
 public final class UseATerminal implements Ability, HasTeardown {
 
     private final LabSlot slot;
@@ -24,9 +22,7 @@ public final class UseATerminal implements Ability, HasTeardown {
     private String lease = "";
     private Optional<NodeSpec> first = Optional.empty();
 
-    /**
- * A command that runs until it is stopped.
- */
+    /** A command that runs until it is stopped. */
     public enum Task {
         WATCHING,
         KEEPING_ALIVE,
@@ -41,49 +37,46 @@ public final class UseATerminal implements Ability, HasTeardown {
         return actor.abilityTo(UseATerminal.class);
     }
 
-    /**
- * Runs a command to completion; returns its output if it succeeded.
- */
+    /** Runs a command to completion; returns its output if it succeeded. */
     public Optional<String> tryRun(String... args) {
         return RunningEtcdctl.inProcess(connectionFlags(), args).result();
     }
 
     /**
- * Runs a command that must succeed.
- * @throws AssertionError if it fails
- */
+     * Runs a command that must succeed.
+     *
+     * @throws AssertionError if it fails
+     */
     public String run(String... args) {
         var runningEtcdctl = RunningEtcdctl.inProcess(connectionFlags(), args);
-        return runningEtcdctl.result()
+        return runningEtcdctl
+                .result()
                 .orElseThrow(
-                        () -> new AssertionError(String.join(" ", args) + ": " + runningEtcdctl.output()));
+                        () ->
+                                new AssertionError(
+                                        String.join(" ", args) + ": " + runningEtcdctl.output()));
     }
 
-    /**
- * Makes later commands try this node first.
- */
+    /** Makes later commands try this node first. */
     public void prefer(NodeSpec turtle) {
         first = Optional.of(turtle);
     }
 
-    /**
- * Starts a background command.
- */
+    /** Starts a background command. */
     public void begin(Task task, String... args) {
         running.put(task, RunningEtcdctl.inProcess(connectionFlags(), args));
     }
 
-    /**
- * Starts a command in a separate process, which can be killed.
- */
+    /** Starts a command in a separate process, which can be killed. */
     public void beginInChildProcess(Task task, String... args) {
         running.put(task, RunningEtcdctl.forked(connectionFlags(), args));
     }
 
     /**
- * The latest command started for this task.
- * @throws IllegalStateException if there is none
- */
+     * The latest command started for this task.
+     *
+     * @throws IllegalStateException if there is none
+     */
     public RunningEtcdctl running(Task task) {
         var runningEtcdctl = running.get(task);
         if (runningEtcdctl == null) throw new IllegalStateException("nobody is " + task);

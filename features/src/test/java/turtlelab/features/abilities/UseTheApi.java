@@ -6,12 +6,10 @@ import java.util.Optional;
 import net.serenitybdd.screenplay.Ability;
 import net.serenitybdd.screenplay.Actor;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.features.stage.LabSlot;
+import turtlelab.features.fixture.LabSlot;
 import turtlelab.labctl.client.KeyValueClient;
 
-/**
- * The Screenplay ability to use the key-value API. It remembers acknowledged writes.
- */
+/** The Screenplay ability to use the key-value API. It remembers acknowledged writes. */
 public final class UseTheApi implements Ability {
 
     private final LabSlot slot;
@@ -26,30 +24,22 @@ public final class UseTheApi implements Ability {
         return actor.abilityTo(UseTheApi.class);
     }
 
-    /**
- * A client for this node only.
- */
+    /** A client for this node only. */
     public KeyValueClient at(NodeSpec turtle) {
         return new KeyValueClient(slot.lab().live().client(turtle));
     }
 
-    /**
- * Records an acknowledged write.
- */
+    /** Records an acknowledged write. */
     public void remember(String key, String value) {
         acknowledged.put(key, value);
     }
 
-    /**
- * All acknowledged writes.
- */
+    /** All acknowledged writes. */
     public Map<String, String> acknowledged() {
         return Map.copyOf(acknowledged);
     }
 
-    /**
- * Records the latest response; empty for no value.
- */
+    /** Records the latest response; empty for no value. */
     public void recordReply(Optional<String> reply) {
         lastReply = reply;
     }

@@ -21,13 +21,11 @@ import java.util.concurrent.CompletableFuture;
 import net.serenitybdd.screenplay.Ability;
 import net.serenitybdd.screenplay.Actor;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.features.stage.ScenarioTimeouts;
-import turtlelab.features.stage.LabSlot;
+import turtlelab.features.fixture.LabSlot;
+import turtlelab.features.fixture.ScenarioTimeouts;
 import turtlelab.labctl.lab.NodeUrls;
 
-/**
- * The Screenplay ability to call etcd's v2 API. It remembers the last outcome.
- */
+/** The Screenplay ability to call etcd's v2 API. It remembers the last outcome. */
 public final class UseTheV2Api implements Ability {
 
     private static final Duration TIMEOUT = ScenarioTimeouts.ofSeconds(20);
@@ -47,16 +45,12 @@ public final class UseTheV2Api implements Ability {
         return actor.abilityTo(UseTheV2Api.class);
     }
 
-    /**
- * The outcome of the last request: {@code done}, or the error.
- */
+    /** The outcome of the last request: {@code done}, or the error. */
     public String lastOutcome() {
         return lastOutcome;
     }
 
-    /**
- * Sends a request to a node and returns the JSON response.
- */
+    /** Sends a request to a node and returns the JSON response. */
     public JsonNode send(NodeSpec turtle, String method, String key, String form) {
         try {
             var answer = HTTP.send(request(turtle, method, key, form), BodyHandlers.ofString());
@@ -71,18 +65,14 @@ public final class UseTheV2Api implements Ability {
         }
     }
 
-    /**
- * Starts a watch on a node; returns when the response begins.
- */
+    /** Starts a watch on a node; returns when the response begins. */
     public void await(NodeSpec turtle, String key, String more) {
         var request = request(turtle, "GET", key, "wait=true" + more);
         var begun = HTTP.sendAsync(request, BodyHandlers.ofInputStream()).join();
         waiting = Optional.of(CompletableFuture.supplyAsync(() -> readAll(begun.body())));
     }
 
-    /**
- * Waits for the watched value, up to the timeout.
- */
+    /** Waits for the watched value, up to the timeout. */
     public String watchedValue(Duration limit) {
         var event = waiting.orElseThrow().orTimeout(limit.toMillis(), MILLISECONDS).join();
         return parse(event).path("node").path("value").asText();
@@ -99,9 +89,7 @@ public final class UseTheV2Api implements Ability {
                 .build();
     }
 
-    /**
- * Encodes a form parameter.
- */
+    /** Encodes a form parameter. */
     public static String parameter(String name, String value) {
         return name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8);
     }

@@ -1,6 +1,4 @@
-/**
- * Screenplay abilities: access to the lab and to its nodes' APIs.
- */
+/** Screenplay abilities: access to the lab and to its nodes' APIs. */
 @NullMarked
 package turtlelab.features.abilities;
 

@@ -5,9 +5,7 @@ import java.net.URI;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A fixture of one lab, its view and a browser, reused by scenarios that need the same lab.
- */
+/** A fixture of one lab, its view and a browser, reused by scenarios that need the same lab. */
 final class BrowserFixture {
     private static @Nullable BrowserFixture present;
 
@@ -20,9 +18,7 @@ final class BrowserFixture {
         this.turtles = turtles;
     }
 
-    /**
- * Opens it with this many nodes; 0 means no running lab.
- */
+    /** Opens it with this many nodes; 0 means no running lab. */
     static synchronized void open(int turtles) throws IOException, InterruptedException {
         if (present == null || present.turtles != turtles || turtles == 0) {
             clear();
@@ -53,7 +49,9 @@ final class BrowserFixture {
     }
 
     static synchronized Optional<ViewPage> pageIfAny() {
-        return Optional.ofNullable(present).filter(it -> it.chromium != null).map(BrowserFixture::page);
+        return Optional.ofNullable(present)
+                .filter(it -> it.chromium != null)
+                .map(BrowserFixture::page);
     }
 
     ViewedLab lab() {
@@ -68,9 +66,7 @@ final class BrowserFixture {
         return new ViewPage(chromium().driver());
     }
 
-    /**
- * The URL that the view printed last.
- */
+    /** The URL that the view printed last. */
     URI address() {
         return Optional.ofNullable(address).orElseThrow();
     }

@@ -6,11 +6,9 @@ import io.cucumber.java.Before;
 import io.cucumber.java.Scenario;
 import java.io.IOException;
 import org.junit.jupiter.api.Assumptions;
-import turtlelab.join.base.ThoroughMode;
+import turtlelab.common.base.ThoroughMode;
 
-/**
- * Cucumber hooks that enable browser scenarios and clean up after them.
- */
+/** Cucumber hooks that enable browser scenarios and clean up after them. */
 public final class BrowserHooks {
 
     /** They bring their own lab, so another engine, driver or TLS would only repeat them. */
@@ -27,9 +25,7 @@ public final class BrowserHooks {
         }
     }
 
-    /**
- * A passing scenario leaves its lab reusable, unless a tag says otherwise.
- */
+    /** A passing scenario leaves its lab reusable, unless a tag says otherwise. */
     @After("@in-a-browser")
     public void discardAfterFailure(Scenario scenario) throws IOException, InterruptedException {
         if (scenario.isFailed()) {
@@ -44,9 +40,7 @@ public final class BrowserHooks {
         }
     }
 
-    /**
- * Runs after the failure screenshot: hooks of a lower order run later.
- */
+    /** Runs after the failure screenshot: hooks of a lower order run later. */
     @After(value = "@uses-up-its-lab", order = 1)
     public void discardUsedLab() throws IOException, InterruptedException {
         BrowserFixture.clear();

@@ -16,9 +16,7 @@ import org.openqa.selenium.logging.LoggingPreferences;
 import org.openqa.selenium.remote.RemoteWebDriver;
 import turtlelab.labctl.lab.ProgramLocator;
 
-/**
- * The host's Chromium. Browser and driver are given by path, so Selenium downloads neither.
- */
+/** The host's Chromium. Browser and driver are given by path, so Selenium downloads neither. */
 record Chromium(ChromeDriverService service, RemoteWebDriver driver) implements AutoCloseable {
     private static final JsonMapper JSON = new JsonMapper();
     private static final Map<String, Object> SCREEN =
@@ -43,16 +41,12 @@ record Chromium(ChromeDriverService service, RemoteWebDriver driver) implements 
         }
     }
 
-    /**
- * Console messages since the last call: script errors and policy violations.
- */
+    /** Console messages since the last call: script errors and policy violations. */
     List<String> consoleErrors() {
         return log(LogType.BROWSER);
     }
 
-    /**
- * The URLs requested since the last call.
- */
+    /** The URLs requested since the last call. */
     List<String> requests() throws IOException {
         var addresses = new ArrayList<String>();
         for (var line : log(LogType.PERFORMANCE)) {

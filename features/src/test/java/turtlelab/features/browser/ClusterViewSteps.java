@@ -10,9 +10,7 @@ import java.io.IOException;
 import java.util.function.BooleanSupplier;
 import org.openqa.selenium.Keys;
 
-/**
- * Steps for the nodes on the page and the actions on them.
- */
+/** Steps for the nodes on the page and the actions on them. */
 public final class ClusterViewSteps {
     private static final int MAX_STEPS = 300;
 

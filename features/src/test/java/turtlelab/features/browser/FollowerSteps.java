@@ -8,7 +8,8 @@ import java.util.function.BooleanSupplier;
 import org.openqa.selenium.By;
 
 /**
- * Steps for actions on one follower. On a busy host the leader may change and the cluster may reject changes for a while, so they retry as a user would.
+ * Steps for actions on one follower. On a busy host the leader may change and the cluster may
+ * reject changes for a while, so they retry as a user would.
  */
 public final class FollowerSteps {
     private String chosen = "";
@@ -43,9 +44,7 @@ public final class FollowerSteps {
         page().await(chosen + " is " + state, isSo);
     }
 
-    /**
- * The leader may change before the view shows it, so retries stop only when the view does.
- */
+    /** The leader may change before the view shows it, so retries stop only when the view does. */
     @Then("{string} makes it the leader")
     public void makesItLead(String label) {
         page().await(

@@ -10,9 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import org.openqa.selenium.By;
 
-/**
- * Steps for the page as a whole: its text, its server and the lesson panel.
- */
+/** Steps for the page as a whole: its text, its server and the lesson panel. */
 public final class PageSteps {
     private static final int MAX_BYTES = 300_000;
     private static final int RIGHT_TO_LEFT = 0x202e;

@@ -22,22 +22,18 @@ import net.thucydides.core.steps.session.TestSession;
 import net.thucydides.model.screenshots.ScreenshotAndHtmlSource;
 import net.thucydides.model.steps.ExecutedStepDescription;
 
-/**
- * A writer of page screenshots for the report, small enough for the README.
- */
+/** A writer of page screenshots for the report, small enough for the README. */
 final class Screenshots {
     private static final int COLOURS = 256;
 
-    /**
- * Colours that agree in these bits share a palette entry.
- */
+    /** Colours that agree in these bits share a palette entry. */
     private static final int COLOUR_MASK = 0xf0f0f0;
 
     private Screenshots() {}
 
     /**
- * Saves {@code view-NAME.png} in the report directory and attaches it to the running scenario.
- */
+     * Saves {@code view-NAME.png} in the report directory and attaches it to the running scenario.
+     */
     static void save(String name, ViewPage page) throws IOException {
         var report =
                 Path.of(System.getProperty("serenity.outputDirectory", "target/site/serenity"));

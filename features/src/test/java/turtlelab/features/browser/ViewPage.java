@@ -14,17 +14,13 @@ import org.openqa.selenium.WebElement;
 import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.remote.RemoteWebDriver;
 import org.openqa.selenium.support.ui.FluentWait;
-import turtlelab.features.stage.ScenarioTimeouts;
+import turtlelab.features.fixture.ScenarioTimeouts;
 
-/**
- * The page object of the view. Nodes are read by their accessibility labels.
- */
+/** The page object of the view. Nodes are read by their accessibility labels. */
 record ViewPage(RemoteWebDriver driver) {
     private static final Duration TIMEOUT = ScenarioTimeouts.ofSeconds(45);
 
-    /**
- * A node that reports itself as leader.
- */
+    /** A node that reports itself as leader. */
     record Leader(String name, long term) {}
 
     void open(URI address) {
@@ -37,9 +33,7 @@ record ViewPage(RemoteWebDriver driver) {
         driver.get(address.toString());
     }
 
-    /**
- * The text of the matching elements, one line each.
- */
+    /** The text of the matching elements, one line each. */
     String text(String selector) {
         return String.join("\n", all(selector, "it.innerText ?? it.textContent"));
     }
@@ -53,9 +47,7 @@ record ViewPage(RemoteWebDriver driver) {
         return all(".turtle", "it.ariaLabel");
     }
 
-    /**
- * The leader, if there is exactly one.
- */
+    /** The leader, if there is exactly one. */
     Optional<Leader> leader() {
         var leaders =
                 turtles().stream()
@@ -66,9 +58,7 @@ record ViewPage(RemoteWebDriver driver) {
         return leaders.size() == 1 ? Optional.of(leaders.getFirst()) : Optional.empty();
     }
 
-    /**
- * The number of the held message that would be delivered next.
- */
+    /** The number of the held message that would be delivered next. */
     String firstHeld() {
         return String.join("", all("#held", "it.value"));
     }
@@ -78,9 +68,7 @@ record ViewPage(RemoteWebDriver driver) {
         awaitText("#chosen", turtle);
     }
 
-    /**
- * Waits until a button is enabled and presses it. The label may omit what follows a colon.
- */
+    /** Waits until a button is enabled and presses it. The label may omit what follows a colon. */
     void press(String label) {
         await(
                 "a button " + label,
@@ -90,9 +78,7 @@ record ViewPage(RemoteWebDriver driver) {
                 });
     }
 
-    /**
- * For use within {@link #await}, which retries if there is no such button.
- */
+    /** For use within {@link #await}, which retries if there is no such button. */
     void pressNow(String label) {
         var path = "//button[(. = '%s' or starts-with(., '%s:')) and not(@aria-disabled = 'true')]";
         driver.findElements(By.xpath(path.replace("%s", label))).stream()
@@ -102,17 +88,13 @@ record ViewPage(RemoteWebDriver driver) {
                 .click();
     }
 
-    /**
- * Waits until this element shows an action's result; returns whether it succeeded.
- */
+    /** Waits until this element shows an action's result; returns whether it succeeded. */
     boolean isDone(String place) {
         await("an answer", () -> count(place + "[data-kind=waiting]") == 0);
         return count(place + "[data-kind=done]") == 1;
     }
 
-    /**
- * Confirms the previewed action on a node, if offered; returns whether it succeeded.
- */
+    /** Confirms the previewed action on a node, if offered; returns whether it succeeded. */
     boolean confirm() {
         if (!isDone("#answer") && text("#answer button").lines().anyMatch("Do it"::equals)) {
             press("Do it");
@@ -148,11 +130,10 @@ record ViewPage(RemoteWebDriver driver) {
         return driver.getScreenshotAs(OutputType.BYTES);
     }
 
-    /**
- * Uses one call, because the page may be redrawn between two.
- */
+    /** Uses one call, because the page may be redrawn between two. */
     private List<String> all(String selector, String expression) {
-        var script = "return [...document.querySelectorAll(arguments[0])].map(it => " + expression + ")";
+        var script =
+                "return [...document.querySelectorAll(arguments[0])].map(it => " + expression + ")";
         return driver.executeScript(script, selector) instanceof List<?> found
                 ? found.stream().map(String::valueOf).toList()
                 : List.of();

@@ -14,13 +14,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.openqa.selenium.io.FileHandler;
 import org.openqa.selenium.support.ui.FluentWait;
-import turtlelab.features.stage.BuiltPrograms;
-import turtlelab.features.stage.ScenarioTimeouts;
+import turtlelab.features.fixture.BuiltPrograms;
+import turtlelab.features.fixture.ScenarioTimeouts;
 import turtlelab.labctl.lab.ProgramLocator;
 
-/**
- * A lab on its own seat and its {@code labctl view}, both driven through the command line.
- */
+/** A lab on its own seat and its {@code labctl view}, both driven through the command line. */
 final class ViewedLab {
     private static final String SEAT = "87";
     private static final Duration TIMEOUT = ScenarioTimeouts.ofSeconds(120);
@@ -41,9 +39,7 @@ final class ViewedLab {
         Files.copy(home.resolve("lab.yaml"), Files.createDirectories(folder).resolve("lab.yaml"));
     }
 
-    /**
- * Runs a command that must succeed, and returns its output.
- */
+    /** Runs a command that must succeed, and returns its output. */
     String run(String... args) throws IOException, InterruptedException {
         var outputFile = folder.resolve("said");
         var process = start(outputFile, args);
@@ -65,9 +61,7 @@ final class ViewedLab {
         return serve("room", "serve", "--no-open", "--port", "0");
     }
 
-    /**
- * Stops the view, and the room if one is open.
- */
+    /** Stops the view, and the room if one is open. */
     void stopServers() throws InterruptedException {
         servers.forEach(Process::destroy);
         for (var server : servers) {
@@ -84,7 +78,8 @@ final class ViewedLab {
                 .pollingEvery(Duration.ofMillis(100))
                 .withMessage(() -> "labctl " + args[0] + " says: " + read(outputFile))
                 .until(file -> ADDRESS.matcher(read(file)).find());
-        return URI.create(ADDRESS.matcher(read(outputFile)).results().findFirst().orElseThrow().group());
+        return URI.create(
+                ADDRESS.matcher(read(outputFile)).results().findFirst().orElseThrow().group());
     }
 
     private Process start(Path outputFile, String... args) throws IOException {

@@ -15,15 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import turtlelab.ctl.EtcdctlMain;
-import turtlelab.ctl.SingleEtcd;
-import turtlelab.join.base.Clock;
-import turtlelab.join.base.Deadline;
-import turtlelab.join.base.StdStreams;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.Deadline;
+import turtlelab.common.base.StdStreams;
+import turtlelab.etcdctl.EtcdctlMain;
+import turtlelab.etcdctl.SingleEtcd;
 
-/**
- * An etcdctl command that runs until it is stopped, and its output so far.
- */
+/** An etcdctl command that runs until it is stopped, and its output so far. */
 final class BlockingEtcdctl implements AutoCloseable {
 
     private static final Map<String, String> V3 = Map.of("ETCDCTL_API", "3");
@@ -94,9 +92,7 @@ final class BlockingEtcdctl implements AutoCloseable {
         }
     }
 
-    /**
- * Waits for this many output lines and returns them with lease IDs masked.
- */
+    /** Waits for this many output lines and returns them with lease IDs masked. */
     List<String> awaitLines(int count) throws InterruptedException {
         var deadline = Deadline.in(TIMEOUT, Clock.SYSTEM);
         if (!deadline.await(POLL_INTERVAL, () -> lines.size() >= count)) {
@@ -105,9 +101,7 @@ final class BlockingEtcdctl implements AutoCloseable {
         return List.copyOf(lines);
     }
 
-    /**
- * Stops the command as a signal would.
- */
+    /** Stops the command as a signal would. */
     @Override
     public void close() throws InterruptedException {
         stopper.end();

@@ -15,12 +15,15 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.ctl.EtcdctlResult;
-import turtlelab.ctl.SingleEtcd;
-import turtlelab.join.base.ThoroughMode;
+import turtlelab.common.base.ThoroughMode;
+import turtlelab.etcdctl.EtcdctlResult;
+import turtlelab.etcdctl.SingleEtcd;
 
 /**
- * A differential test that runs {@code differential.txt} with Debian's etcdctl and ours, each against a fresh etcd and a fresh turtled. Stdout, stderr and exit code must be equal for all four pairs. {@code differential.said} holds the upstream output; {@code -Detcdctl.record=true} regenerates it with this host's programs.
+ * A differential test that runs {@code differential.txt} with Debian's etcdctl and ours, each
+ * against a fresh etcd and a fresh turtled. Stdout, stderr and exit code must be equal for all four
+ * pairs. {@code differential.said} holds the upstream output; {@code -Detcdctl.record=true}
+ * regenerates it with this host's programs.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DifferentialIT {
@@ -110,9 +113,7 @@ class DifferentialIT {
         }
     }
 
-    /**
- * Uses a fresh node for each API; the v2 cases come first.
- */
+    /** Uses a fresh node for each API; the v2 cases come first. */
     private RecordedOutputs onTurtled(Program program) throws Exception {
         var output = new ArrayList<String>();
         for (var lines : List.of(V2, V3)) {

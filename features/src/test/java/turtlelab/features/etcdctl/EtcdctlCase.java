@@ -12,11 +12,13 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import turtlelab.ctl.EtcdctlResult;
+import turtlelab.etcdctl.EtcdctlResult;
 
 /**
  * A command line on which the etcdctl implementations must agree.
- * @param compared {@code =} all, {@code h} all but stdout (which is help), {@code 1} exit code and the first line of stderr
+ *
+ * @param compared {@code =} all, {@code h} all but stdout (which is help), {@code 1} exit code and
+ *     the first line of stderr
  * @param api 2 or 3
  * @param variables the environment, including {@code ETCDCTL_API}
  * @param input its stdin
@@ -31,9 +33,7 @@ record EtcdctlCase(
 
     private static final Pattern LINE = Pattern.compile("([=h1]) ([23]) (.*)");
 
-    /**
- * Long timeouts, so that a busy host does not change the output.
- */
+    /** Long timeouts, so that a busy host does not change the output. */
     private static final List<String> V2_TIMEOUT =
             List.of("--timeout", "20s", "--total-timeout", "60s");
 
@@ -96,9 +96,7 @@ record EtcdctlCase(
                 || args.contains("--endpoints");
     }
 
-    /**
- * The part of a result that is compared.
- */
+    /** The part of a result that is compared. */
     String comparedText(EtcdctlResult result) {
         var err = masked(result.err());
         var seen =
@@ -110,9 +108,7 @@ record EtcdctlCase(
         return "exit " + result.exitCode() + "\n" + seen;
     }
 
-    /**
- * Removes what varies between runs, and the logs of upstream etcdctl's libraries.
- */
+    /** Removes what varies between runs, and the logs of upstream etcdctl's libraries. */
     private static String masked(String text) {
         return text.lines()
                 .filter(it -> !it.startsWith("{\"level\":\"warn\"") && !it.startsWith("stty: "))

@@ -9,12 +9,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.ctl.EtcdctlResult;
-import turtlelab.ctl.SingleEtcd;
-import turtlelab.join.base.ThoroughMode;
+import turtlelab.common.base.ThoroughMode;
+import turtlelab.etcdctl.EtcdctlResult;
+import turtlelab.etcdctl.SingleEtcd;
 
 /**
- * Tests that Debian's etcdctl and ours share locks and elections, on etcd and on turtled: each hands over to the other, with the same output. They also mirror the same keys.
+ * Tests that Debian's etcdctl and ours share locks and elections, on etcd and on turtled: each
+ * hands over to the other, with the same output. They also mirror the same keys.
  */
 class EtcdctlInteropIT {
 
@@ -48,7 +49,8 @@ class EtcdctlInteropIT {
         mirror(url, BlockingEtcdctl::ours, "ours/");
     }
 
-    private static void mirror(String url, BlockingEtcdctl.Program program, String copies) throws Exception {
+    private static void mirror(String url, BlockingEtcdctl.Program program, String copies)
+            throws Exception {
         ctl(url, "put", "a/1", "one");
         ctl(url, "del", "a/2");
         var args = new String[] {"make-mirror", url, "--prefix", "a/", "--dest-prefix", copies};
@@ -60,16 +62,18 @@ class EtcdctlInteropIT {
         }
     }
 
-    private static void lock(String url, BlockingEtcdctl.Program first, BlockingEtcdctl.Program second) throws Exception {
+    private static void lock(
+            String url, BlockingEtcdctl.Program first, BlockingEtcdctl.Program second)
+            throws Exception {
         try (var next = hold(url, first, second)) {
             assertThat(next.awaitLines(2)).containsExactly("mine/LEASE", "");
         }
     }
 
-    /**
- * Returns the second command, after the first has held and released the lock.
- */
-    private static BlockingEtcdctl hold(String url, BlockingEtcdctl.Program first, BlockingEtcdctl.Program second) throws Exception {
+    /** Returns the second command, after the first has held and released the lock. */
+    private static BlockingEtcdctl hold(
+            String url, BlockingEtcdctl.Program first, BlockingEtcdctl.Program second)
+            throws Exception {
         try (var holder = first.start(url, "lock", "mine")) {
             assertThat(holder.awaitLines(2)).containsExactly("mine/LEASE", "");
             var next = second.start(url, "lock", "mine");
@@ -79,7 +83,11 @@ class EtcdctlInteropIT {
         }
     }
 
-    private static void elect(String url, String election, BlockingEtcdctl.Program first, BlockingEtcdctl.Program second)
+    private static void elect(
+            String url,
+            String election,
+            BlockingEtcdctl.Program first,
+            BlockingEtcdctl.Program second)
             throws Exception {
         var theirs = BlockingEtcdctl.debians(url, "elect", "-l", election);
         var ours = BlockingEtcdctl.ours(url, "elect", "-l", election);
@@ -93,7 +101,11 @@ class EtcdctlInteropIT {
         }
     }
 
-    private static BlockingEtcdctl hold(String url, String election, BlockingEtcdctl.Program first, BlockingEtcdctl.Program second)
+    private static BlockingEtcdctl hold(
+            String url,
+            String election,
+            BlockingEtcdctl.Program first,
+            BlockingEtcdctl.Program second)
             throws Exception {
         try (var holder = first.start(url, "elect", election, "first")) {
             assertThat(holder.awaitLines(2)).containsExactly(election + "/LEASE", "first");

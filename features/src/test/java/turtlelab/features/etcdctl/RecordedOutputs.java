@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 
 /**
  * The output of an etcdctl for each command line, in the golden file's format.
+ *
  * @param blocks each has a command line after {@code $} and its result after bars
  */
 record RecordedOutputs(List<String> blocks) {
@@ -29,9 +30,7 @@ record RecordedOutputs(List<String> blocks) {
         return INVISIBLE.matcher(block + "\n").replaceAll(it -> escaped(it.group().charAt(0)));
     }
 
-    /**
- * Escapes a character that an editor would hide or drop.
- */
+    /** Escapes a character that an editor would hide or drop. */
     private static String escaped(char character) {
         return Matcher.quoteReplacement("\\x%02x".formatted((int) character));
     }
@@ -40,9 +39,7 @@ record RecordedOutputs(List<String> blocks) {
         Files.writeString(file, String.join("", blocks));
     }
 
-    /**
- * One line per difference, so that a truncated report still names the command.
- */
+    /** One line per difference, so that a truncated report still names the command. */
     List<String> differencesFrom(RecordedOutputs expected) {
         if (blocks.size() != expected.blocks.size()) {
             return List.of(blocks.size() + " answers instead of " + expected.blocks.size());

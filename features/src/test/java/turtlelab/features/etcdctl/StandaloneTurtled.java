@@ -5,24 +5,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import turtlelab.ctl.SingleEtcd;
-import turtlelab.ctl.stage.EtcdProcess;
-import turtlelab.ctl.wire.NoReplyException;
-import turtlelab.ctl.wire.V2HttpRequest;
-import turtlelab.ctl.wire.HttpTransport;
-import turtlelab.features.stage.BuiltPrograms;
-import turtlelab.join.base.Clock;
-import turtlelab.join.base.Deadline;
-import turtlelab.join.tls.Tls;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.Deadline;
+import turtlelab.common.tls.Tls;
+import turtlelab.etcdctl.SingleEtcd;
+import turtlelab.etcdctl.fixture.EtcdProcess;
+import turtlelab.etcdctl.http.HttpTransport;
+import turtlelab.etcdctl.http.NoReplyException;
+import turtlelab.etcdctl.http.V2HttpRequest;
+import turtlelab.features.fixture.BuiltPrograms;
 
-/**
- * A fresh single-member turtled on free loopback ports.
- */
+/** A fresh single-member turtled on free loopback ports. */
 record StandaloneTurtled(EtcdProcess process, String url) implements AutoCloseable {
 
-    /**
- * A fresh node's start-up uses three indexes of the v2 store.
- */
+    /** A fresh node's start-up uses three indexes of the v2 store. */
     private static final long INITIAL_INDEX = 3;
 
     static StandaloneTurtled start(Path folder) throws InterruptedException {
@@ -40,7 +36,9 @@ record StandaloneTurtled(EtcdProcess process, String url) implements AutoCloseab
                         "--initial-advertise-peer-urls=" + peerUrl,
                         "--initial-cluster=one=" + peerUrl);
         var log = folder.resolve("turtled.log");
-        var node = new StandaloneTurtled(EtcdProcess.run(command, Map.of(), log, SingleEtcd.HOST), url);
+        var node =
+                new StandaloneTurtled(
+                        EtcdProcess.run(command, Map.of(), log, SingleEtcd.HOST), url);
         var deadline = Deadline.in(Duration.ofMinutes(3), Clock.SYSTEM);
         if (!deadline.await(Duration.ofMillis(50), node::isFresh)) {
             node.close();
@@ -51,8 +49,10 @@ record StandaloneTurtled(EtcdProcess process, String url) implements AutoCloseab
 
     private boolean isFresh() {
         try {
-            var httpTransport = new HttpTransport(Duration.ofSeconds(5), Optional.empty(), Tls.NONE);
-            return httpTransport.execute(url, V2HttpRequest.get("/v2/keys/")).index() == INITIAL_INDEX;
+            var httpTransport =
+                    new HttpTransport(Duration.ofSeconds(5), Optional.empty(), Tls.NONE);
+            return httpTransport.execute(url, V2HttpRequest.get("/v2/keys/")).index()
+                    == INITIAL_INDEX;
         } catch (NoReplyException _) { // not yet
             return false;
         }

@@ -14,13 +14,15 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import turtlelab.ctl.EtcdctlMain;
-import turtlelab.ctl.EtcdctlResult;
-import turtlelab.ctl.SingleEtcd;
-import turtlelab.join.base.StdStreams;
+import turtlelab.common.base.StdStreams;
+import turtlelab.etcdctl.EtcdctlMain;
+import turtlelab.etcdctl.EtcdctlResult;
+import turtlelab.etcdctl.SingleEtcd;
 
 /**
- * An etcdctl run that lasts until it has printed a given number of lines on stdout and stderr. Then its input is closed, and it is stopped if it does not exit. Output and exit code must match upstream's; a stopped run has the code {@link #STOPPED}.
+ * An etcdctl run that lasts until it has printed a given number of lines on stdout and stderr. Then
+ * its input is closed, and it is stopped if it does not exit. Output and exit code must match
+ * upstream's; a stopped run has the code {@link #STOPPED}.
  */
 final class StreamingRun {
 
@@ -38,9 +40,7 @@ final class StreamingRun {
         this.err = new CapturedOutput(enough);
     }
 
-    /**
- * A stream that counts lines, except the logs of upstream's client library.
- */
+    /** A stream that counts lines, except the logs of upstream's client library. */
     private static final class CapturedOutput extends OutputStream {
         private final ByteArrayOutputStream all = new ByteArrayOutputStream();
         private final ByteArrayOutputStream line = new ByteArrayOutputStream();
@@ -66,9 +66,7 @@ final class StreamingRun {
         }
     }
 
-    /**
- * An input that supplies a text, then blocks until released.
- */
+    /** An input that supplies a text, then blocks until released. */
     private static final class BlockingInput extends InputStream {
         private final byte[] text;
         private final CountDownLatch end = new CountDownLatch(1);
@@ -107,7 +105,8 @@ final class StreamingRun {
     }
 
     /** Runs ours, in this process. */
-    static EtcdctlResult ours(int lines, Map<String, String> environment, String input, List<String> args)
+    static EtcdctlResult ours(
+            int lines, Map<String, String> environment, String input, List<String> args)
             throws InterruptedException {
         var run = new StreamingRun(lines);
         var in = new BlockingInput(input);
@@ -133,7 +132,8 @@ final class StreamingRun {
     }
 
     /** Runs Debian's. */
-    static EtcdctlResult debians(int lines, Map<String, String> environment, String input, List<String> args)
+    static EtcdctlResult debians(
+            int lines, Map<String, String> environment, String input, List<String> args)
             throws InterruptedException, IOException {
         var run = new StreamingRun(lines);
         var command = new ArrayList<>(List.of(SingleEtcd.ETCDCTL.toString()));
@@ -161,9 +161,7 @@ final class StreamingRun {
         return run.result(ended ? process.exitValue() : STOPPED);
     }
 
-    /**
- * Stops the process and its descendants, which would otherwise keep its streams open.
- */
+    /** Stops the process and its descendants, which would otherwise keep its streams open. */
     private static void stop(Process process) throws InterruptedException {
         if (process.isAlive()) { // otherwise its output may not have been read yet
             process.descendants().forEach(ProcessHandle::destroyForcibly);
@@ -171,9 +169,7 @@ final class StreamingRun {
         }
     }
 
-    /**
- * The upstream etcdctl processes that this JVM started and that still run.
- */
+    /** The upstream etcdctl processes that this JVM started and that still run. */
     static List<String> leftBehind() {
         return ProcessHandle.current()
                 .descendants()
@@ -182,9 +178,7 @@ final class StreamingRun {
                 .toList();
     }
 
-    /**
- * How long to wait for an exit, which only interactive and finite commands reach unaided.
- */
+    /** How long to wait for an exit, which only interactive and finite commands reach unaided. */
     private static Duration exitTimeout(int lines, String input) {
         return lines == 0 || !input.isEmpty() ? TIMEOUT : Duration.ofMillis(50);
     }
@@ -197,8 +191,7 @@ final class StreamingRun {
                             while (run.enough.getCount() > 0) run.enough.countDown();
                         });
         if (!run.isEnough()) {
-            throw new AssertionError(
-                    args + " say too little: " + run.out.text() + run.err.text());
+            throw new AssertionError(args + " say too little: " + run.out.text() + run.err.text());
         }
     }
 

@@ -18,12 +18,13 @@ import java.util.concurrent.Future;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.ctl.EtcdctlResult;
-import turtlelab.ctl.SingleEtcd;
-import turtlelab.join.base.ThoroughMode;
+import turtlelab.common.base.ThoroughMode;
+import turtlelab.etcdctl.EtcdctlResult;
+import turtlelab.etcdctl.SingleEtcd;
 
 /**
- * A differential test of the long-running v2 commands: Debian's etcdctl and ours must print identical output on an etcd and a turtled with the same history.
+ * A differential test of the long-running v2 commands: Debian's etcdctl and ours must print
+ * identical output on an etcd and a turtled with the same history.
  */
 class V2WatchIT {
 
@@ -32,9 +33,7 @@ class V2WatchIT {
 
     @TempDir Path folder;
 
-    /**
- * A command, and the number of output lines to wait for.
- */
+    /** A command, and the number of output lines to wait for. */
     private record Line(int lines, String text) {
 
         static Line of(String text) {
@@ -61,9 +60,7 @@ class V2WatchIT {
         }
     }
 
-    /**
- * The output of the four client and server pairs.
- */
+    /** The output of the four client and server pairs. */
     private record Outputs(Line line, Future<String> expected, List<Future<String>> others) {
 
         void compare(SoftAssertions softly) throws Exception {
@@ -78,7 +75,8 @@ class V2WatchIT {
         assumeTrue(SingleEtcd.isInstalled(), "Skipped: etcd and etcdctl are not installed");
         var softly = new SoftAssertions();
         try (var etcd = SingleEtcd.start(Files.createDirectory(folder.resolve("etcd")));
-                var node = StandaloneTurtled.start(Files.createDirectory(folder.resolve("turtled")))) {
+                var node =
+                        StandaloneTurtled.start(Files.createDirectory(folder.resolve("turtled")))) {
             write(etcd.url());
             write(node.url());
             compare(softly, etcd.url(), node.url());
@@ -89,13 +87,15 @@ class V2WatchIT {
     private static void compare(SoftAssertions softly, String etcd, String turtled)
             throws Exception {
         try (var threads = Executors.newFixedThreadPool(PARALLELISM)) {
-            for (var runPairs : lines().stream().map(it -> runPairs(it, threads, etcd, turtled)).toList()) {
+            for (var runPairs :
+                    lines().stream().map(it -> runPairs(it, threads, etcd, turtled)).toList()) {
                 runPairs.compare(softly);
             }
         }
     }
 
-    private static Outputs runPairs(Line line, ExecutorService threads, String etcd, String turtled) {
+    private static Outputs runPairs(
+            Line line, ExecutorService threads, String etcd, String turtled) {
         List<Callable<String>> others =
                 List.of(
                         () -> line.ours(turtled),
@@ -108,9 +108,7 @@ class V2WatchIT {
                 others.stream().limit(ThoroughMode.times(1, 3)).map(threads::submit).toList());
     }
 
-    /**
- * Writes indexes 4 to 9, which follow a fresh member's own writes.
- */
+    /** Writes indexes 4 to 9, which follow a fresh member's own writes. */
     private static void write(String url) {
         for (var words :
                 List.of(

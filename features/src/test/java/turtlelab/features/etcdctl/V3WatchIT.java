@@ -19,12 +19,13 @@ import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.ctl.EtcdctlResult;
-import turtlelab.ctl.SingleEtcd;
-import turtlelab.join.base.ThoroughMode;
+import turtlelab.common.base.ThoroughMode;
+import turtlelab.etcdctl.EtcdctlResult;
+import turtlelab.etcdctl.SingleEtcd;
 
 /**
- * A differential test of the watches in {@code watching.txt}: Debian's etcdctl and ours must have identical output and exit codes on one real etcd.
+ * A differential test of the watches in {@code watching.txt}: Debian's etcdctl and ours must have
+ * identical output and exit codes on one real etcd.
  */
 class V3WatchIT {
 
@@ -35,9 +36,7 @@ class V3WatchIT {
 
     @TempDir Path folder;
 
-    /**
- * A watch, and the number of output lines to wait for; {@code h}: help on stdout.
- */
+    /** A watch, and the number of output lines to wait for; {@code h}: help on stdout. */
     private record Line(
             String lines, Map<String, String> environment, List<String> args, String input) {
 
@@ -70,19 +69,21 @@ class V3WatchIT {
         }
 
         EtcdctlResult seen(EtcdctlResult result) {
-            return lines.equals("h") ? new EtcdctlResult(result.exitCode(), "help", result.err()) : result;
+            return lines.equals("h")
+                    ? new EtcdctlResult(result.exitCode(), "help", result.err())
+                    : result;
         }
     }
 
-    /**
- * The results of both clients.
- */
+    /** The results of both clients. */
     private record Results(String line, EtcdctlResult theirs, EtcdctlResult ours) {
         static Results of(Line line, String etcd, String watched) throws Exception {
             var theirs =
-                    StreamingRun.debians(line.count(), line.environment(), line.input(), line.at(etcd));
+                    StreamingRun.debians(
+                            line.count(), line.environment(), line.input(), line.at(etcd));
             var ours =
-                    StreamingRun.ours(line.count(), line.environment(), line.input(), line.at(watched));
+                    StreamingRun.ours(
+                            line.count(), line.environment(), line.input(), line.at(watched));
             return new Results(line.toString(), line.seen(theirs), line.seen(ours));
         }
     }
@@ -108,9 +109,7 @@ class V3WatchIT {
         }
     }
 
-    /**
- * Order is guaranteed within each watch, not between them.
- */
+    /** Order is guaranteed within each watch, not between them. */
     @Test
     void twoWatchesOnOneStreamAreEachOrdered() throws Exception {
         assumeTrue(SingleEtcd.isInstalled(), "Skipped: etcd and etcdctl are not installed");
@@ -163,16 +162,13 @@ class V3WatchIT {
         softly.assertAll();
     }
 
-    /**
- * Masks the IDs, which differ between servers.
- */
+    /** Masks the IDs, which differ between servers. */
     private static EtcdctlResult masked(EtcdctlResult result) {
-        return new EtcdctlResult(result.exitCode(), result.out().replaceAll("\\b\\d{16,20}\\b", "ID"), result.err());
+        return new EtcdctlResult(
+                result.exitCode(), result.out().replaceAll("\\b\\d{16,20}\\b", "ID"), result.err());
     }
 
-    /**
- * A run that prints too little, or nothing, is still stopped.
- */
+    /** A run that prints too little, or nothing, is still stopped. */
     @Test
     void anAbandonedUpstreamRunLeavesNoProcess() throws Exception {
         assumeTrue(SingleEtcd.isInstalled(), "Skipped: etcd and etcdctl are not installed");

@@ -4,12 +4,10 @@ import java.util.List;
 import net.serenitybdd.screenplay.Question;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.RunTheLab;
-import turtlelab.labctl.lab.look.NodeHealth;
-import turtlelab.labctl.lab.look.NodeReport;
+import turtlelab.labctl.lab.status.NodeHealth;
+import turtlelab.labctl.lab.status.NodeReport;
 
-/**
- * Questions about the health of nodes, as clients see it.
- */
+/** Questions about the health of nodes, as clients see it. */
 public final class TheHealth {
 
     private TheHealth() {}
@@ -20,9 +18,7 @@ public final class TheHealth {
                         actor -> NodeReport.of(RunTheLab.as(actor).lab().live(), turtle).health());
     }
 
-    /**
- * The nodes that are not healthy.
- */
+    /** The nodes that are not healthy. */
     public static Question<List<String>> unhealthyNodes() {
         return Question.about("the turtles that are not healthy")
                 .answeredBy(

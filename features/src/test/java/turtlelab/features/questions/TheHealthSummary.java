@@ -7,10 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import net.serenitybdd.screenplay.Question;
-import turtlelab.ctl.EtcdctlMain;
+import turtlelab.common.base.StdStreams;
+import turtlelab.common.tls.TlsFiles;
+import turtlelab.etcdctl.EtcdctlMain;
 import turtlelab.features.abilities.RunTheLab;
-import turtlelab.join.base.StdStreams;
-import turtlelab.join.tls.TlsFiles;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.lab.LiveLab;
 

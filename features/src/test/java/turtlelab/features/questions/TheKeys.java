@@ -5,13 +5,11 @@ import java.util.List;
 import java.util.function.IntPredicate;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.Question;
+import turtlelab.common.base.Deadline;
 import turtlelab.features.abilities.RunTheLab;
 import turtlelab.features.abilities.UseATerminal;
-import turtlelab.join.base.Deadline;
 
-/**
- * Questions that poll whether keys exist; failed reads are ignored.
- */
+/** Questions that poll whether keys exist; failed reads are ignored. */
 public final class TheKeys {
 
     private static final int NO_RESPONSE = -1;
@@ -19,17 +17,13 @@ public final class TheKeys {
 
     private TheKeys() {}
 
-    /**
- * Whether every read during this time finds all keys.
- */
+    /** Whether every read during this time finds all keys. */
     public static Question<Boolean> stay(List<String> keys, Duration length) {
         return Question.about("%s stay for %s".formatted(keys, length))
                 .answeredBy(actor -> !isSeen(actor, keys, length, found -> found < keys.size()));
     }
 
-    /**
- * Whether all keys disappear in time, and no read finds only some of them.
- */
+    /** Whether all keys disappear in time, and no read finds only some of them. */
     public static Question<Boolean> disappearTogether(List<String> keys, Duration limit) {
         return Question.about("%s go together within %s".formatted(keys, limit))
                 .answeredBy(actor -> isSeen(actor, keys, limit, found -> found == 0));

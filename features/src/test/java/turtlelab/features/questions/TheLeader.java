@@ -5,20 +5,16 @@ import java.util.Optional;
 import net.serenitybdd.screenplay.Question;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.RunTheLab;
-import turtlelab.features.stage.ScenarioLab;
+import turtlelab.features.fixture.ScenarioLab;
 import turtlelab.labctl.client.NodeStatus;
-import turtlelab.labctl.lab.look.NodeReport;
+import turtlelab.labctl.lab.status.NodeReport;
 
-/**
- * Questions about the leader, as the nodes report it.
- */
+/** Questions about the leader, as the nodes report it. */
 public final class TheLeader {
 
     private TheLeader() {}
 
-    /**
- * The node that reports itself as leader.
- */
+    /** The node that reports itself as leader. */
     public static Optional<NodeSpec> of(ScenarioLab lab) {
         return lab.turtles().stream()
                 .filter(turtle -> NodeReport.of(lab.live(), turtle).isLeader())

@@ -5,13 +5,11 @@ import static turtlelab.features.abilities.UseATerminal.Task.LOCKING;
 import java.time.Duration;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.Question;
+import turtlelab.common.base.Deadline;
 import turtlelab.features.abilities.RunTheLab;
 import turtlelab.features.abilities.UseATerminal;
-import turtlelab.join.base.Deadline;
 
-/**
- * Questions about who holds a lock. The holder's etcdctl prints the lock's key.
- */
+/** Questions about who holds a lock. The holder's etcdctl prints the lock's key. */
 public final class TheLockHolder {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -28,16 +26,15 @@ public final class TheLockHolder {
         return output.contains("/");
     }
 
-    /**
- * Whether the actor does not acquire the lock for this long.
- */
+    /** Whether the actor does not acquire the lock for this long. */
     public static Question<Boolean> isNotMeFor(Duration length) {
         return Question.about("who asked waits for " + length)
                 .answeredBy(
                         actor -> {
                             var time = RunTheLab.as(actor).lab().live().time();
                             try {
-                                return !Deadline.in(length, time).await(POLL_INTERVAL, () -> isMe(actor));
+                                return !Deadline.in(length, time)
+                                        .await(POLL_INTERVAL, () -> isMe(actor));
                             } catch (InterruptedException e) {
                                 Thread.currentThread().interrupt();
                                 return false;

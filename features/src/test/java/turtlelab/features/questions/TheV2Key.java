@@ -7,9 +7,7 @@ import net.serenitybdd.screenplay.Question;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.UseTheV2Api;
 
-/**
- * Questions about v2 keys and the outcome of v2 requests.
- */
+/** Questions about v2 keys and the outcome of v2 requests. */
 public final class TheV2Key {
 
     private TheV2Key() {}
@@ -38,17 +36,15 @@ public final class TheV2Key {
                         });
     }
 
-    /**
- * The value that the watch returned.
- */
+    /** The value that the watch returned. */
     public static Question<String> watchedWithin(Duration limit) {
-        return Question.about("what was heard").answeredBy(actor -> UseTheV2Api.as(actor).watchedValue(limit));
+        return Question.about("what was heard")
+                .answeredBy(actor -> UseTheV2Api.as(actor).watchedValue(limit));
     }
 
-    /**
- * The outcome of the last request.
- */
+    /** The outcome of the last request. */
     public static Question<String> lastOutcome() {
-        return Question.about("what was told").answeredBy(actor -> UseTheV2Api.as(actor).lastOutcome());
+        return Question.about("what was told")
+                .answeredBy(actor -> UseTheV2Api.as(actor).lastOutcome());
     }
 }

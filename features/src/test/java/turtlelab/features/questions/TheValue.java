@@ -8,26 +8,20 @@ import net.serenitybdd.screenplay.Question;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.RunTheLab;
 import turtlelab.features.abilities.UseTheApi;
-import turtlelab.labctl.client.NodeResult;
 import turtlelab.labctl.client.KeyValueClient.Consistency;
+import turtlelab.labctl.client.NodeResult;
 
-/**
- * Questions about the value of a key.
- */
+/** Questions about the value of a key. */
 public final class TheValue {
 
     private TheValue() {}
 
-    /**
- * A linearizable read on one node; empty if the key is missing or the read fails.
- */
+    /** A linearizable read on one node; empty if the key is missing or the read fails. */
     public static Question<Optional<String>> of(String key, NodeSpec turtle) {
         return read(key, turtle, Consistency.LINEARIZABLE);
     }
 
-    /**
- * A serializable read on one node, which may be stale.
- */
+    /** A serializable read on one node, which may be stale. */
     public static Question<Optional<String>> storedOf(String key, NodeSpec turtle) {
         return read(key, turtle, Consistency.SERIALIZABLE);
     }

@@ -7,11 +7,9 @@ import java.util.regex.Pattern;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.Question;
 import turtlelab.features.abilities.UseATerminal;
-import turtlelab.features.stage.ScenarioTimeouts;
+import turtlelab.features.fixture.ScenarioTimeouts;
 
-/**
- * Questions that compare a watch's events with the cluster's data.
- */
+/** Questions that compare a watch's events with the cluster's data. */
 public final class TheWatchEvents {
 
     private static final Pattern MODIFIED = Pattern.compile("\"ModRevision\" : (\\d+)");
@@ -21,8 +19,9 @@ public final class TheWatchEvents {
     private TheWatchEvents() {}
 
     /**
- * Whether the actor received one event per change, in revision order. For keys that were only put, the version is the number of changes.
- */
+     * Whether the actor received one event per change, in revision order. For keys that were only
+     * put, the version is the number of changes.
+     */
     public static Question<Boolean> areAllReceived(String prefix) {
         return Question.about("all changes under '" + prefix + "' are told, once and in order")
                 .answeredBy(actor -> areAllReceived(actor, prefix));
@@ -39,9 +38,7 @@ public final class TheWatchEvents {
         return happened > 0 && told.size() == happened;
     }
 
-    /**
- * The watch's output so far.
- */
+    /** The watch's output so far. */
     public static Question<String> asPrinted() {
         return Question.about("what the watch tells")
                 .answeredBy(actor -> UseATerminal.as(actor).running(WATCHING).output());

@@ -1,6 +1,4 @@
-/**
- * Screenplay questions: the state that actors check.
- */
+/** Screenplay questions: the state that actors check. */
 @NullMarked
 package turtlelab.features.questions;
 

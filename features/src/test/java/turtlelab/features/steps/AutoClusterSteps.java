@@ -7,7 +7,7 @@ import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
-import static turtlelab.features.stage.AutoHostsFixture.theHosts;
+import static turtlelab.features.fixture.AutoHostsFixture.theHosts;
 import static turtlelab.features.steps.StepParameters.theOperator;
 
 import io.cucumber.java.After;
@@ -20,13 +20,11 @@ import java.time.Duration;
 import java.util.List;
 import net.serenitybdd.screenplay.Question;
 import org.hamcrest.Matcher;
+import turtlelab.common.client.GatewayException;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.features.stage.ScenarioTimeouts;
-import turtlelab.join.cluster.GatewayException;
+import turtlelab.features.fixture.ScenarioTimeouts;
 
-/**
- * Steps for the hosts of an automatic cluster.
- */
+/** Steps for the hosts of an automatic cluster. */
 public final class AutoClusterSteps {
     private static final String KILLED = "the killed host";
 
@@ -88,9 +86,7 @@ public final class AutoClusterSteps {
                                 .milliseconds());
     }
 
-    /**
- * The remaining hosts cannot be reused and would only consume CPU.
- */
+    /** The remaining hosts cannot be reused and would only consume CPU. */
     @After("@uses-up-its-hosts")
     public void discardUsedHosts() throws InterruptedException {
         theHosts().clear();

@@ -8,13 +8,11 @@ import io.cucumber.java.en.Then;
 import io.cucumber.java.en.When;
 import java.io.IOException;
 import java.util.Optional;
-import turtlelab.features.stage.DiscoveryLabFixture;
-import turtlelab.join.cluster.GatewayException;
-import turtlelab.join.elastic.JoinResult;
+import turtlelab.common.client.GatewayException;
+import turtlelab.common.membership.join.JoinResult;
+import turtlelab.features.fixture.DiscoveryLabFixture;
 
-/**
- * Steps for nodes that know only a discovery URL; one instance per scenario.
- */
+/** Steps for nodes that know only a discovery URL; one instance per scenario. */
 public final class DiscoverySteps {
     private Optional<DiscoveryLabFixture> fixture = Optional.empty();
     private Optional<JoinResult> last = Optional.empty();
@@ -27,7 +25,8 @@ public final class DiscoverySteps {
     }
 
     private DiscoveryLabFixture fixture() {
-        return fixture.orElseThrow(() -> new IllegalStateException("there is no discovery service"));
+        return fixture.orElseThrow(
+                () -> new IllegalStateException("there is no discovery service"));
     }
 
     @Given("{int} turtles that were started with a discovery URL and nothing else")

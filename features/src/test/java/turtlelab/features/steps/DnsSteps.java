@@ -9,17 +9,15 @@ import io.cucumber.java.en.When;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.Deadline;
+import turtlelab.common.discovery.dns.DnsLookupException;
+import turtlelab.common.discovery.dns.SrvEndpoints;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.features.stage.DnsLabFixture;
-import turtlelab.features.stage.DnsLabFixture.Creation;
-import turtlelab.join.base.Clock;
-import turtlelab.join.base.Deadline;
-import turtlelab.join.srv.DnsLookupException;
-import turtlelab.join.srv.SrvEndpoints;
+import turtlelab.features.fixture.DnsLabFixture;
+import turtlelab.features.fixture.DnsLabFixture.Creation;
 
-/**
- * Steps for DNS discovery; one instance per scenario.
- */
+/** Steps for DNS discovery; one instance per scenario. */
 public final class DnsSteps {
     private static final Duration READY_WITHIN = Duration.ofSeconds(30);
 

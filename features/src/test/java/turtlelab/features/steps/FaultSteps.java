@@ -13,18 +13,16 @@ import java.util.Optional;
 import net.serenitybdd.screenplay.Actor;
 import org.junit.jupiter.api.Assumptions;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.features.fixture.LabSlot;
 import turtlelab.features.questions.TheHealth;
 import turtlelab.features.questions.TheLeader;
-import turtlelab.features.stage.LabSlot;
 import turtlelab.features.tasks.BreakTheLab;
 import turtlelab.features.tasks.ReadAcrossAPause;
 import turtlelab.labctl.fault.SupportedFaults;
-import turtlelab.labctl.fault.kind.FaultSpec;
-import turtlelab.labctl.lab.look.NodeHealth;
+import turtlelab.labctl.fault.model.FaultSpec;
+import turtlelab.labctl.lab.status.NodeHealth;
 
-/**
- * Steps that inject and heal faults.
- */
+/** Steps that inject and heal faults. */
 public final class FaultSteps {
 
     private Optional<NodeSpec> oldLeader = Optional.empty();
@@ -60,8 +58,8 @@ public final class FaultSteps {
     }
 
     /**
- * Skips the scenario, with labctl's reason, if the driver or engine does not support the fault.
- */
+     * Skips the scenario, with labctl's reason, if the driver or engine does not support the fault.
+     */
     @When("the fault {string} is injected")
     @When("the fault {string} strikes")
     public void isInjected(String fault) {

@@ -8,14 +8,12 @@ import static turtlelab.features.steps.StepParameters.theOperator;
 import io.cucumber.java.en.Then;
 import io.cucumber.java.en.When;
 import net.serenitybdd.screenplay.Question;
-import turtlelab.ctl.client.V2MemberInfo;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.etcdctl.client.V2MemberInfo;
 import turtlelab.features.abilities.RunTheLab;
 import turtlelab.features.tasks.JoinTheCluster;
 
-/**
- * Steps for nodes that add themselves to a cluster.
- */
+/** Steps for nodes that add themselves to a cluster. */
 public final class JoinSteps {
     private static final String REFUSAL = "why joining was refused";
 
@@ -27,7 +25,9 @@ public final class JoinSteps {
     @When("{turtle} tries to join a cluster of at most {int} by the strategy {string}")
     public void triesToJoin(NodeSpec turtle, int maxMembers, String strategy) {
         theOperator()
-                .attemptsTo(JoinTheCluster.expectingRejection(turtle, strategy, maxMembers).remembering(REFUSAL));
+                .attemptsTo(
+                        JoinTheCluster.expectingRejection(turtle, strategy, maxMembers)
+                                .remembering(REFUSAL));
     }
 
     @Then("joining is refused: {string}")

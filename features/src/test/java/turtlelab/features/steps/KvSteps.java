@@ -15,13 +15,11 @@ import java.util.Optional;
 import net.serenitybdd.screenplay.Actor;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.UseTheApi;
+import turtlelab.features.fixture.ScenarioTimeouts;
 import turtlelab.features.questions.TheValue;
-import turtlelab.features.stage.ScenarioTimeouts;
 import turtlelab.features.tasks.PutValue;
 
-/**
- * Steps for keys and their guarantees.
- */
+/** Steps for keys and their guarantees. */
 public final class KvSteps {
 
     private static final Duration SOON = ScenarioTimeouts.ofSeconds(10);

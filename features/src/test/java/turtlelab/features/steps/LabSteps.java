@@ -12,14 +12,12 @@ import io.cucumber.java.en.Given;
 import io.cucumber.java.en.Then;
 import java.time.Duration;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.features.fixture.LabSlot;
 import turtlelab.features.questions.TheHealth;
 import turtlelab.features.questions.TheHealthSummary;
-import turtlelab.features.stage.LabSlot;
-import turtlelab.labctl.lab.look.NodeHealth;
+import turtlelab.labctl.lab.status.NodeHealth;
 
-/**
- * Steps for the lab as a whole and the health of its nodes.
- */
+/** Steps for the lab as a whole and the health of its nodes. */
 public final class LabSteps {
 
     @Given("a healthy lab of {int} turtle(s)")

@@ -13,9 +13,7 @@ import net.serenitybdd.screenplay.Actor;
 import turtlelab.features.questions.TheKeys;
 import turtlelab.features.tasks.UseALease;
 
-/**
- * Steps for leases and their keys.
- */
+/** Steps for leases and their keys. */
 public final class LeaseSteps {
 
     @Given("{client} has put {string} and {string} under a lease of {int} seconds")
@@ -46,6 +44,7 @@ public final class LeaseSteps {
 
     @Then("within {limit} {string} and {string} are gone together")
     public void areGone(Duration limit, String one, String other) {
-        theOperator().should(seeThat(TheKeys.disappearTogether(List.of(one, other), limit), is(true)));
+        theOperator()
+                .should(seeThat(TheKeys.disappearTogether(List.of(one, other), limit), is(true)));
     }
 }

@@ -9,14 +9,12 @@ import io.cucumber.java.en.Then;
 import io.cucumber.java.en.When;
 import java.time.Duration;
 import net.serenitybdd.screenplay.Actor;
+import turtlelab.features.fixture.ScenarioTimeouts;
 import turtlelab.features.questions.TheLockHolder;
 import turtlelab.features.questions.TheLockQueue;
-import turtlelab.features.stage.ScenarioTimeouts;
 import turtlelab.features.tasks.UseALock;
 
-/**
- * Steps for acquiring and waiting for locks.
- */
+/** Steps for acquiring and waiting for locks. */
 public final class LockSteps {
 
     private static final Duration SOON = ScenarioTimeouts.ofSeconds(15);
@@ -38,9 +36,7 @@ public final class LockSteps {
         client.attemptsTo(UseALock.requested(name));
     }
 
-    /**
- * Returns once the request is queued, so later steps affect a waiting client.
- */
+    /** Returns once the request is queued, so later steps affect a waiting client. */
     @Given("{client} waits for the lock {string}")
     public void waitsFor(Actor client, String name) {
         client.attemptsTo(UseALock.requested(name));

@@ -9,9 +9,7 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.tasks.BreakTheLab;
 import turtlelab.features.tasks.ChangeMembers;
 
-/**
- * Steps for membership changes.
- */
+/** Steps for membership changes. */
 public final class MemberSteps {
 
     @When("the member {turtle} is added")
@@ -36,7 +34,8 @@ public final class MemberSteps {
 
     @Given("{turtle} has lost its disk")
     public void hasLostItsDisk(NodeSpec turtle) {
-        theOperator().attemptsTo(BreakTheLab.byKilling(List.of(turtle)), ChangeMembers.byWiping(turtle));
+        theOperator()
+                .attemptsTo(BreakTheLab.byKilling(List.of(turtle)), ChangeMembers.byWiping(turtle));
     }
 
     @When("{turtle} is started as if nothing had happened")

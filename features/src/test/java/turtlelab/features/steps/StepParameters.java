@@ -5,12 +5,10 @@ import java.time.Duration;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.actors.OnStage;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.features.stage.ScenarioTimeouts;
-import turtlelab.features.stage.LabSlot;
+import turtlelab.features.fixture.LabSlot;
+import turtlelab.features.fixture.ScenarioTimeouts;
 
-/**
- * The Cucumber parameter types of the steps, and the operator actor.
- */
+/** The Cucumber parameter types of the steps, and the operator actor. */
 public final class StepParameters {
 
     /** A client of the cluster, by a first name. */
@@ -19,17 +17,13 @@ public final class StepParameters {
         return OnStage.theActorCalled(name);
     }
 
-    /**
- * A node of the current lab.
- */
+    /** A node of the current lab. */
     @ParameterType("turtle[1-9]")
     public NodeSpec turtle(String name) {
         return LabSlot.currentSlot().lab().turtle(name);
     }
 
-    /**
- * A timeout, scaled by {@link ScenarioTimeouts}.
- */
+    /** A timeout, scaled by {@link ScenarioTimeouts}. */
     @ParameterType("([0-9]+) seconds?")
     public Duration limit(String seconds) {
         return ScenarioTimeouts.ofSeconds(Long.parseLong(seconds));

@@ -14,9 +14,7 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.questions.TheV2Key;
 import turtlelab.features.tasks.V2Tasks;
 
-/**
- * Steps for keys of the v2 API.
- */
+/** Steps for keys of the v2 API. */
 public final class V2Steps {
 
     @Given("{client} has set {string} = {string} at {turtle}")

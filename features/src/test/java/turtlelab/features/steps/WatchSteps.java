@@ -13,14 +13,12 @@ import java.time.Duration;
 import net.serenitybdd.screenplay.Actor;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.UseATerminal;
+import turtlelab.features.fixture.ScenarioTimeouts;
 import turtlelab.features.questions.TheWatchEvents;
-import turtlelab.features.stage.ScenarioTimeouts;
 import turtlelab.features.tasks.PutValue;
 import turtlelab.features.tasks.WatchKeys;
 
-/**
- * Steps for watches and their events.
- */
+/** Steps for watches and their events. */
 public final class WatchSteps {
 
     private static final Duration SOON = ScenarioTimeouts.ofSeconds(15);

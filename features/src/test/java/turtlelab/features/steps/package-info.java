@@ -1,6 +1,4 @@
-/**
- * Cucumber step definitions, which delegate to tasks and questions.
- */
+/** Cucumber step definitions, which delegate to tasks and questions. */
 @NullMarked
 package turtlelab.features.steps;
 

@@ -5,13 +5,11 @@ import net.serenitybdd.screenplay.Performable;
 import net.serenitybdd.screenplay.Task;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.RunTheLab;
-import turtlelab.features.stage.ScenarioLab;
+import turtlelab.features.fixture.ScenarioLab;
 import turtlelab.labctl.fault.KillFault;
 import turtlelab.labctl.fault.PauseFault;
 
-/**
- * Tasks that inject and heal faults. All faults are healed before the next scenario.
- */
+/** Tasks that inject and heal faults. All faults are healed before the next scenario. */
 public final class BreakTheLab {
 
     private BreakTheLab() {}
@@ -32,9 +30,7 @@ public final class BreakTheLab {
                 "{0} pauses " + turtle.name(), lab -> new PauseFault(lab.live(), turtle).inject());
     }
 
-    /**
- * Injects a fault given in `labctl fault add` syntax.
- */
+    /** Injects a fault given in `labctl fault add` syntax. */
     public static Performable with(String fault) {
         return Operation.on("{0} strikes: " + fault, lab -> lab.inject(fault));
     }
@@ -44,9 +40,7 @@ public final class BreakTheLab {
         return Operation.on("{0} heals the lab", ScenarioLab::heal);
     }
 
-    /**
- * An interruptible operation on the lab.
- */
+    /** An interruptible operation on the lab. */
     interface Operation {
         void run(ScenarioLab lab) throws InterruptedException;
 

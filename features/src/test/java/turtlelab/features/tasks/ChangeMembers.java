@@ -3,19 +3,18 @@ package turtlelab.features.tasks;
 import net.serenitybdd.screenplay.Performable;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.CommandFailedException;
-import turtlelab.features.stage.MembershipFixture;
-import turtlelab.features.stage.ScenarioLab;
+import turtlelab.features.fixture.MembershipFixture;
+import turtlelab.features.fixture.ScenarioLab;
 
-/**
- * Tasks that add, remove and wipe members.
- */
+/** Tasks that add, remove and wipe members. */
 public final class ChangeMembers {
 
     private ChangeMembers() {}
 
     public static Performable byAdding(NodeSpec turtle) {
         return BreakTheLab.Operation.on(
-                "{0} adds the member " + turtle.name(), lab -> new MembershipFixture(lab).add(turtle));
+                "{0} adds the member " + turtle.name(),
+                lab -> new MembershipFixture(lab).add(turtle));
     }
 
     public static Performable byAddingALearner(NodeSpec turtle) {
@@ -43,7 +42,8 @@ public final class ChangeMembers {
 
     public static Performable byWiping(NodeSpec turtle) {
         return BreakTheLab.Operation.on(
-                "{0} wipes the disk of " + turtle.name(), lab -> new MembershipFixture(lab).wipe(turtle));
+                "{0} wipes the disk of " + turtle.name(),
+                lab -> new MembershipFixture(lab).wipe(turtle));
     }
 
     public static Performable byForgetting(NodeSpec turtle) {
@@ -52,9 +52,7 @@ public final class ChangeMembers {
                 lab -> new MembershipFixture(lab).forget(turtle));
     }
 
-    /**
- * Starts a node that is expected to fail, without waiting for its health.
- */
+    /** Starts a node that is expected to fail, without waiting for its health. */
     public static Performable byLaunching(NodeSpec turtle) {
         return BreakTheLab.Operation.on("{0} starts " + turtle.name(), lab -> launch(lab, turtle));
     }

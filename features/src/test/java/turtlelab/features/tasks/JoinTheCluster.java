@@ -2,22 +2,18 @@ package turtlelab.features.tasks;
 
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.Performable;
+import turtlelab.common.membership.join.JoinRequest;
+import turtlelab.common.membership.join.JoinResult;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.RunTheLab;
-import turtlelab.features.stage.JoiningNode;
-import turtlelab.join.elastic.JoinRequest;
-import turtlelab.join.elastic.JoinResult;
+import turtlelab.features.fixture.JoiningNode;
 
-/**
- * Tasks in which a node adds itself to the cluster or is rejected.
- */
+/** Tasks in which a node adds itself to the cluster or is rejected. */
 public final class JoinTheCluster {
 
     private JoinTheCluster() {}
 
-    /**
- * Joins, starts and is promoted.
- */
+    /** Joins, starts and is promoted. */
     public static Performable as(NodeSpec turtle, String strategy) {
         return BreakTheLab.Operation.on(
                 "{0} lets %s join by %s".formatted(turtle.name(), strategy),

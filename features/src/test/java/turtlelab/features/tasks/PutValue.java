@@ -3,16 +3,14 @@ package turtlelab.features.tasks;
 import java.time.Duration;
 import net.serenitybdd.screenplay.Performable;
 import net.serenitybdd.screenplay.Task;
+import turtlelab.common.base.Deadline;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.RunTheLab;
 import turtlelab.features.abilities.UseTheApi;
-import turtlelab.features.stage.ScenarioLab;
-import turtlelab.join.base.Deadline;
+import turtlelab.features.fixture.ScenarioLab;
 import turtlelab.labctl.client.NodeResult;
 
-/**
- * A task that puts a value on any node or a given one, and records acknowledged writes.
- */
+/** A task that puts a value on any node or a given one, and records acknowledged writes. */
 public final class PutValue {
 
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
@@ -29,9 +27,7 @@ public final class PutValue {
         return new PutValue(key, value);
     }
 
-    /**
- * Retries on each node in turn until the put is acknowledged or times out.
- */
+    /** Retries on each node in turn until the put is acknowledged or times out. */
     public Performable within(Duration limit) {
         return Task.where(
                 "{0} puts '%s' = '%s'".formatted(key, value),

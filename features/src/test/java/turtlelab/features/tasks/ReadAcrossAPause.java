@@ -13,7 +13,8 @@ import turtlelab.labctl.client.KeyValueClient.Consistency;
 import turtlelab.labctl.fault.PauseFault;
 
 /**
- * A task that sends a linearizable read to a paused node and resumes it while the request is queued. A node that trusted its old leadership would return stale data.
+ * A task that sends a linearizable read to a paused node and resumes it while the request is
+ * queued. A node that trusted its old leadership would return stale data.
  */
 public final class ReadAcrossAPause {
 

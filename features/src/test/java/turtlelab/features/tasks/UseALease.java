@@ -8,16 +8,12 @@ import net.serenitybdd.screenplay.Performable;
 import net.serenitybdd.screenplay.Task;
 import turtlelab.features.abilities.UseATerminal;
 
-/**
- * Tasks that grant, keep alive and revoke a lease.
- */
+/** Tasks that grant, keep alive and revoke a lease. */
 public final class UseALease {
 
     private UseALease() {}
 
-    /**
- * Grants a lease and attaches these keys.
- */
+    /** Grants a lease and attaches these keys. */
     public static Performable of(Duration length, List<String> keys) {
         return Task.where(
                 "{0} puts %s under a lease of %s".formatted(keys, length),
@@ -39,9 +35,7 @@ public final class UseALease {
                 });
     }
 
-    /**
- * Stops the keepalives.
- */
+    /** Stops the keepalives. */
     public static Performable abandoned() {
         return Task.where(
                 "{0} keeps the lease alive no longer",

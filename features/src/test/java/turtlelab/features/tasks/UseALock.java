@@ -7,9 +7,7 @@ import net.serenitybdd.screenplay.Performable;
 import net.serenitybdd.screenplay.Task;
 import turtlelab.features.abilities.UseATerminal;
 
-/**
- * Tasks that request and release a lock.
- */
+/** Tasks that request and release a lock. */
 public final class UseALock {
 
     private UseALock() {}
@@ -20,9 +18,7 @@ public final class UseALock {
                 actor -> UseATerminal.as(actor).begin(LOCKING, "lock", name));
     }
 
-    /**
- * Requests the lock from a separate process, which can be killed.
- */
+    /** Requests the lock from a separate process, which can be killed. */
     public static Performable requestedByChildProcess(String name, Duration missedAfter) {
         var ttl = "--ttl=" + missedAfter.toSeconds();
         return Task.where(
@@ -35,9 +31,7 @@ public final class UseALock {
                 "{0} gives the lock back", actor -> UseATerminal.as(actor).running(LOCKING).stop());
     }
 
-    /**
- * Kills the requesting process, so it releases nothing.
- */
+    /** Kills the requesting process, so it releases nothing. */
     public static Performable requesterKilled() {
         return Task.where("{0} dies", actor -> UseATerminal.as(actor).running(LOCKING).kill());
     }

@@ -7,9 +7,7 @@ import net.serenitybdd.screenplay.Task;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.UseTheV2Api;
 
-/**
- * Tasks that send v2 requests to one node and record the outcome.
- */
+/** Tasks that send v2 requests to one node and record the outcome. */
 public final class V2Tasks {
 
     private V2Tasks() {}
@@ -18,9 +16,7 @@ public final class V2Tasks {
         return send("sets %s".formatted(key), turtle, "PUT", key, parameter("value", value));
     }
 
-    /**
- * Sets a key with a TTL.
- */
+    /** Sets a key with a TTL. */
     public static Performable setFor(int seconds, String key, String value, NodeSpec turtle) {
         var form = parameter("value", value) + "&ttl=" + seconds;
         return send("sets %s for a while".formatted(key), turtle, "PUT", key, form);
@@ -31,9 +27,7 @@ public final class V2Tasks {
         return send("replaces %s".formatted(key), turtle, "PUT", key, form);
     }
 
-    /**
- * Creates an in-order key.
- */
+    /** Creates an in-order key. */
     public static Performable add(String value, String directory, NodeSpec turtle) {
         var form = parameter("value", value);
         return send("adds to %s".formatted(directory), turtle, "POST", directory, form);
@@ -54,9 +48,7 @@ public final class V2Tasks {
                 actor -> UseTheV2Api.as(actor).await(turtle, key, ""));
     }
 
-    /**
- * Watches from the last change, which is in the past.
- */
+    /** Watches from the last change, which is in the past. */
     public static Performable askForTheLastChange(String key, NodeSpec turtle) {
         return Task.where(
                 "{0} asks %s for the last change of %s".formatted(turtle.name(), key),

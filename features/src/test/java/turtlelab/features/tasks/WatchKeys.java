@@ -8,25 +8,19 @@ import net.serenitybdd.screenplay.Task;
 import turtlelab.features.abilities.UseATerminal;
 import turtlelab.features.questions.TheWatchEvents;
 
-/**
- * Tasks that start watches.
- */
+/** Tasks that start watches. */
 public final class WatchKeys {
 
     private WatchKeys() {}
 
-    /**
- * Watches for changes after the latest revision, on any node.
- */
+    /** Watches for changes after the latest revision, on any node. */
     public static Performable fromNow(String prefix) {
         return Task.where(
                 "{0} watches '%s'".formatted(prefix),
                 actor -> watch(actor, prefix, TheWatchEvents.newestRevision(actor) + 1));
     }
 
-    /**
- * Watches from the first revision.
- */
+    /** Watches from the first revision. */
     public static Performable fromTheBeginning(String prefix) {
         return Task.where(
                 "{0} watches '%s' from the beginning".formatted(prefix),
@@ -38,9 +32,7 @@ public final class WatchKeys {
         UseATerminal.as(actor).begin(WATCHING, "watch", prefix, "--prefix", from, "-w", "fields");
     }
 
-    /**
- * Compacts up to the latest revision.
- */
+    /** Compacts up to the latest revision. */
     public static Performable compactHistory() {
         return Task.where(
                 "{0} compacts the past",

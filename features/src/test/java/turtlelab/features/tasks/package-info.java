@@ -1,6 +1,4 @@
-/**
- * Screenplay tasks: the actions that actors perform.
- */
+/** Screenplay tasks: the actions that actors perform. */
 @NullMarked
 package turtlelab.features.tasks;
 

@@ -6,12 +6,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.regex.Pattern;
-import turtlelab.features.stage.ScenarioTimeouts;
-import turtlelab.join.base.Clock;
-import turtlelab.join.base.Deadline;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.Deadline;
+import turtlelab.features.fixture.ScenarioTimeouts;
 
 /**
- * A background shell command. Its output goes to a file so that it does not mix with that of other commands, and it gets time to start, as it would while a person types.
+ * A background shell command. Its output goes to a file so that it does not mix with that of other
+ * commands, and it gets time to start, as it would while a person types.
  */
 record BackgroundJob(Path scratch) {
 
@@ -24,15 +25,15 @@ record BackgroundJob(Path scratch) {
         return AND.matcher(command).matches();
     }
 
-    /**
- * Waits for the expected output or, if there is none, until the output stops.
- */
-    IsolatedShell.Result run(String command, ExpectedOutput expected, IsolatedShell isolatedShell) throws IOException {
+    /** Waits for the expected output or, if there is none, until the output stops. */
+    IsolatedShell.Result run(String command, ExpectedOutput expected, IsolatedShell isolatedShell)
+            throws IOException {
         var file = Files.createTempFile(scratch, "behind", ".log");
         var answer = isolatedShell.run("{ %s\n} </dev/null >'%s' 2>&1".formatted(command, file));
         try {
             if (expected.isUnspecified()) {
-                Deadline.in(READY_WITHIN, Clock.SYSTEM).await(POLL_INTERVAL, new IdleCheck(file)::isIdle);
+                Deadline.in(READY_WITHIN, Clock.SYSTEM)
+                        .await(POLL_INTERVAL, new IdleCheck(file)::isIdle);
             } else {
                 Deadline.in(OUTPUT_TIMEOUT, Clock.SYSTEM)
                         .await(POLL_INTERVAL, () -> expected.matches(read(file)));
@@ -52,9 +53,7 @@ record BackgroundJob(Path scratch) {
         }
     }
 
-    /**
- * A check that there is output and that it has not grown since the last poll.
- */
+    /** A check that there is output and that it has not grown since the last poll. */
     private static final class IdleCheck {
 
         private final Path file;

@@ -9,28 +9,20 @@ import turtlelab.drivers.Drivers;
 import turtlelab.drivers.api.HostTools;
 import turtlelab.drivers.netns.NetnsDriver;
 
-/**
- * A host requirement of a console block, declared above it as in {@code <!-- needs root -->}.
- */
+/** A host requirement of a console block, declared above it as in {@code <!-- needs root -->}. */
 enum BlockRequirement {
     ROOT,
     /** Containers, whose daemon must be in the page's own network. */
     DOCKER,
     /** Virtual machines, clouds and images: half an hour and gigabytes. */
     MACHINES,
-    /**
- * A nested build within the build that tests the page.
- */
+    /** A nested build within the build that tests the page. */
     MAVEN,
-    /**
- * Real etcd.
- */
+    /** Real etcd. */
     ETCD,
     PATRONI;
 
-    /**
- * The system property that lists the requirements to opt in to.
- */
+    /** The system property that lists the requirements to opt in to. */
     private static final String OPT_IN_PROPERTY = "manual.with";
 
     static BlockRequirement of(String word) {
@@ -40,18 +32,18 @@ enum BlockRequirement {
                 .orElseThrow(() -> new IllegalArgumentException("no page can need: " + word));
     }
 
-    /**
- * The reason why this host does not meet it; empty if it does.
- */
+    /** The reason why this host does not meet it; empty if it does. */
     Optional<String> unmetReason(Map<String, String> environment) {
         return switch (this) {
             case ROOT -> Drivers.unmetRequirement(NetnsDriver.NAME, environment);
             case ETCD -> HostTools.findMissing(environment, "etcd");
             case PATRONI -> HostTools.findMissing(environment, "patroni");
             case DOCKER, MACHINES, MAVEN ->
-                    List.of(System.getProperty(OPT_IN_PROPERTY, "").split("\\W+")).contains(toString())
+                    List.of(System.getProperty(OPT_IN_PROPERTY, "").split("\\W+"))
+                                    .contains(toString())
                             ? Optional.empty()
-                            : Optional.of("played only with -D%s=%s".formatted(OPT_IN_PROPERTY, this));
+                            : Optional.of(
+                                    "played only with -D%s=%s".formatted(OPT_IN_PROPERTY, this));
         };
     }
 

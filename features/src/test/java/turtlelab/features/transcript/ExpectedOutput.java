@@ -5,19 +5,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The output that a page shows under a command. A {@code …} matches any text within a line or, alone on a line, any number of lines. IDs, times, PIDs, sizes and column spacing may vary.
+ * The output that a page shows under a command. A {@code …} matches any text within a line or,
+ * alone on a line, any number of lines. IDs, times, PIDs, sizes and column spacing may vary.
  */
 record ExpectedOutput(List<String> lines) {
 
     private static final String WILDCARD = "…";
-    private static final LinePlaceholders PLACEHOLDERS = new LinePlaceholders(Pattern.compile(WILDCARD), _ -> ".*");
+    private static final LinePlaceholders PLACEHOLDERS =
+            new LinePlaceholders(Pattern.compile(WILDCARD), _ -> ".*");
 
     /** All text up to where a line begins. */
     private static final String ANY_LINES = "(?s:.*)(?<![^\\n])";
 
-    /**
- * Whether it is empty or only a wildcard.
- */
+    /** Whether it is empty or only a wildcard. */
     boolean isUnspecified() {
         return lines.stream().allMatch(line -> line.isBlank() || line.strip().equals(WILDCARD));
     }

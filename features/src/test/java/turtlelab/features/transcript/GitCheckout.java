@@ -7,9 +7,7 @@ import java.util.TreeSet;
 /** The project's folder, as Git sees it. */
 record GitCheckout(Path folder) {
 
-    /**
- * The files that differ from the commit, including ignored ones.
- */
+    /** The files that differ from the commit, including ignored ones. */
     TreeSet<String> extras() throws IOException {
         var git =
                 new ProcessBuilder("git", "status", "--porcelain", "--ignored")

@@ -15,7 +15,8 @@ import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A shell in an unprivileged network namespace that has all addresses of the seeds. Closing it, or a command timeout, kills everything started in it.
+ * A shell in an unprivileged network namespace that has all addresses of the seeds. Closing it, or
+ * a command timeout, kills everything started in it.
  */
 final class IsolatedShell implements AutoCloseable {
 
@@ -29,9 +30,7 @@ final class IsolatedShell implements AutoCloseable {
     private final BufferedReader output;
     private final Duration timeout;
 
-    /**
- * A command's output and exit code; the code is empty if the shell exited too.
- */
+    /** A command's output and exit code; the code is empty if the shell exited too. */
     record Result(String text, OptionalInt code) {
 
         boolean succeeded() {
@@ -52,9 +51,7 @@ final class IsolatedShell implements AutoCloseable {
         this.output = new BufferedReader(new InputStreamReader(shell.getInputStream(), UTF_8));
     }
 
-    /**
- * Whether this host allows unprivileged network namespaces.
- */
+    /** Whether this host allows unprivileged network namespaces. */
     static boolean isSupported() {
         try {
             var trial = isolated("ip", "link", "set", "lo", "up").start();
@@ -82,9 +79,11 @@ final class IsolatedShell implements AutoCloseable {
     }
 
     /**
- * Opens one in the project directory, with its own PID namespace and only this environment. It reports leftover processes on exit.
- * @param timeout for each command
- */
+     * Opens one in the project directory, with its own PID namespace and only this environment. It
+     * reports leftover processes on exit.
+     *
+     * @param timeout for each command
+     */
     static IsolatedShell strict(Path project, Map<String, String> environment, Duration timeout)
             throws IOException {
         var words = new ArrayList<>(List.of(project.resolve(".ci/alone").toString()));
@@ -101,16 +100,12 @@ final class IsolatedShell implements AutoCloseable {
         return new ProcessBuilder(words).redirectErrorStream(true);
     }
 
-    /**
- * Runs a command to completion.
- */
+    /** Runs a command to completion. */
     Result run(String command) throws IOException {
         return resultOf(command + "\necho \"" + END + "$?\"\n");
     }
 
-    /**
- * Exits the shell and returns its report of leftovers, which is empty if there are none.
- */
+    /** Exits the shell and returns its report of leftovers, which is empty if there are none. */
     String exit() throws IOException {
         return resultOf("exit 0\n").text();
     }

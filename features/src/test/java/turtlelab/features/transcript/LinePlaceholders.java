@@ -6,14 +6,13 @@ import java.util.regex.Pattern;
 
 /**
  * The placeholders in an expected line; all other text is literal.
+ *
  * @param syntax the placeholder syntax
  * @param toRegex the regular expression that a placeholder stands for
  */
 record LinePlaceholders(Pattern syntax, Function<MatchResult, String> toRegex) {
 
-    /**
- * Converts an expected line to a regular expression.
- */
+    /** Converts an expected line to a regular expression. */
     String patternOf(String line) {
         var places = syntax.matcher(line);
         var pattern = new StringBuilder();

@@ -14,7 +14,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.labctl.lab.Engine;
 
 /**
- * Maintenance transcripts, run on each engine with its own etcdctl, because data directories and the tools that restore them are engine-specific.
+ * Maintenance transcripts, run on each engine with its own etcdctl, because data directories and
+ * the tools that restore them are engine-specific.
  */
 @ParameterizedClass
 @MethodSource("turtlelab.features.transcript.TranscriptRunner#engines")
@@ -32,7 +33,10 @@ class MaintenanceTranscriptsIT {
     @ParameterizedTest
     @ValueSource(strings = {"full_disk.transcript", "snapshot.transcript"})
     void everyOutputMatchesTheTranscript(String name) throws IOException {
-        var own = engine == Engine.ETCD ? TranscriptRunner.Etcdctl.DEBIANS : TranscriptRunner.Etcdctl.OURS;
+        var own =
+                engine == Engine.ETCD
+                        ? TranscriptRunner.Etcdctl.DEBIANS
+                        : TranscriptRunner.Etcdctl.OURS;
         TranscriptRunner.on(engine, folder, own).run("", name);
     }
 }

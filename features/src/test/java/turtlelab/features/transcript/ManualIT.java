@@ -10,11 +10,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import turtlelab.features.stage.BuiltPrograms;
+import turtlelab.features.fixture.BuiltPrograms;
 import turtlelab.labctl.lab.ProgramLocator;
 
 /**
- * A test that runs every command of README.md and docs verbatim. It is too slow for the build: run {@code .ci/manual [PAGE...]}.
+ * A test that runs every command of README.md and docs verbatim. It is too slow for the build: run
+ * {@code .ci/manual [PAGE...]}.
  */
 class ManualIT {
 
@@ -24,15 +25,15 @@ class ManualIT {
 
     @BeforeAll
     static void build() {
-        assumeTrue(IsolatedShell.isSupported(), "this machine lets users have no network of their own");
+        assumeTrue(
+                IsolatedShell.isSupported(),
+                "this machine lets users have no network of their own");
         BuiltPrograms.program("node/bin/turtled");
         BuiltPrograms.program("labctl/bin/labctl");
         BuiltPrograms.program("labctl/bin/etcdctl");
     }
 
-    /**
- * The selected pages, or all.
- */
+    /** The selected pages, or all. */
     static Stream<String> pages() throws IOException {
         var asked = System.getProperty("manual.pages", "");
         if (!asked.isBlank()) return Stream.of(asked.strip().split("[,\\s]+"));

@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The fenced {@code console} blocks of one page of the manual. A line {@code $ COMMAND} is run together with its continuation lines, which follow a trailing {@code \} or begin with {@code >}. The lines below it are the expected output.
+ * The fenced {@code console} blocks of one page of the manual. A line {@code $ COMMAND} is run
+ * together with its continuation lines, which follow a trailing {@code \} or begin with {@code >}.
+ * The lines below it are the expected output.
+ *
  * @param name its path in the project
  */
 record ManualPage(String name, List<Exchange> exchanges) {
@@ -16,16 +19,22 @@ record ManualPage(String name, List<Exchange> exchanges) {
     private static final String PROMPT = "$ ";
 
     /**
- * One command and its expected output.
- * @param line its line number
- * @param requirement its block's host requirement
- */
-    record Exchange(int line, Optional<BlockRequirement> requirement, String command, List<String> expected) {}
+     * One command and its expected output.
+     *
+     * @param line its line number
+     * @param requirement its block's host requirement
+     */
+    record Exchange(
+            int line,
+            Optional<BlockRequirement> requirement,
+            String command,
+            List<String> expected) {}
 
     /**
- * Parses a page.
- * @throws IllegalArgumentException naming an invalid line
- */
+     * Parses a page.
+     *
+     * @throws IllegalArgumentException naming an invalid line
+     */
     static ManualPage of(String name, String text) {
         var lines = text.lines().toList();
         var exchanges = new ArrayList<Exchange>();
@@ -34,7 +43,10 @@ record ManualPage(String name, List<Exchange> exchanges) {
             if (fence.matches()) {
                 int end = end(lines, i + 1, fence.group(2));
                 if (fence.group(3).equals("console")) {
-                    var requirement = i == 0 ? Optional.<BlockRequirement>empty() : requirement(lines.get(i - 1));
+                    var requirement =
+                            i == 0
+                                    ? Optional.<BlockRequirement>empty()
+                                    : requirement(lines.get(i - 1));
                     var margin = fence.group(1).length();
                     var session = new Session(name, i + 2, requirement);
                     lines.subList(i + 1, end).forEach(line -> session.take(line, margin));
@@ -54,7 +66,9 @@ record ManualPage(String name, List<Exchange> exchanges) {
 
     private static Optional<BlockRequirement> requirement(String before) {
         var needs = NEEDS.matcher(before);
-        return needs.matches() ? Optional.of(BlockRequirement.of(needs.group(1))) : Optional.empty();
+        return needs.matches()
+                ? Optional.of(BlockRequirement.of(needs.group(1)))
+                : Optional.empty();
     }
 
     /** A block that is read line by line. */

@@ -12,11 +12,13 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import turtlelab.features.stage.ScenarioTimeouts;
+import turtlelab.features.fixture.ScenarioTimeouts;
 import turtlelab.features.transcript.ManualPage.Exchange;
 
 /**
- * A runner that executes a manual page in one shell in the project directory, as a new user would. The page must leave no process, lab or file behind.
+ * A runner that executes a manual page in one shell in the project directory, as a new user would.
+ * The page must leave no process, lab or file behind.
+ *
  * @param scratch the directory for the output of background jobs
  */
 record ManualRunner(Path project, Path scratch) {
@@ -24,8 +26,8 @@ record ManualRunner(Path project, Path scratch) {
     private static final Duration TIMEOUT = ScenarioTimeouts.ofSeconds(120);
 
     /**
- * The inherited variables: where Java and containers are, and tuning for short-lived processes.
- */
+     * The inherited variables: where Java and containers are, and tuning for short-lived processes.
+     */
     private static final Set<String> INHERITED_VARIABLES =
             Set.of(
                     "HOME",
@@ -56,7 +58,9 @@ record ManualRunner(Path project, Path scratch) {
     private void execute(ManualPage page) throws IOException {
         try (var isolatedShell = IsolatedShell.strict(project, environment(), TIMEOUT)) {
             for (var exchange : page.exchanges()) {
-                var lacking = exchange.requirement().flatMap(requirement -> requirement.unmetReason(System.getenv()));
+                var lacking =
+                        exchange.requirement()
+                                .flatMap(requirement -> requirement.unmetReason(System.getenv()));
                 if (lacking.isEmpty()) {
                     execute(page, exchange, isolatedShell);
                 } else {
@@ -67,13 +71,18 @@ record ManualRunner(Path project, Path scratch) {
         }
     }
 
-    private void execute(ManualPage page, Exchange exchange, IsolatedShell isolatedShell) throws IOException {
+    private void execute(ManualPage page, Exchange exchange, IsolatedShell isolatedShell)
+            throws IOException {
         var expectedOutput = new ExpectedOutput(exchange.expected());
         var result =
                 BackgroundJob.isBackground(exchange.command())
-                        ? new BackgroundJob(scratch).run(exchange.command(), expectedOutput, isolatedShell)
+                        ? new BackgroundJob(scratch)
+                                .run(exchange.command(), expectedOutput, isolatedShell)
                         : isolatedShell.run("{ " + exchange.command() + "\n} </dev/null");
-        boolean isRight = expectedOutput.isUnspecified() ? result.succeeded() : expectedOutput.matches(result.text());
+        boolean isRight =
+                expectedOutput.isUnspecified()
+                        ? result.succeeded()
+                        : expectedOutput.matches(result.text());
         if (result.code().isEmpty() || !isRight) {
             fail(
                     "%s%n-- expected%n%s%n-- said%n%s",
@@ -86,7 +95,9 @@ record ManualRunner(Path project, Path scratch) {
     }
 
     private static String expected(ExpectedOutput expectedOutput) {
-        return expectedOutput.isUnspecified() ? "[exit code 0]" : String.join("\n", expectedOutput.lines());
+        return expectedOutput.isUnspecified()
+                ? "[exit code 0]"
+                : String.join("\n", expectedOutput.lines());
     }
 
     private static String explained(IsolatedShell.Result result) {
@@ -105,9 +116,7 @@ record ManualRunner(Path project, Path scratch) {
         return environment;
     }
 
-    /**
- * Removes any lab that is still recorded; all processes have exited with their shell.
- */
+    /** Removes any lab that is still recorded; all processes have exited with their shell. */
     private void clear() throws IOException {
         if (Files.exists(project.resolve(".lab"))) {
             try (var isolatedShell = IsolatedShell.strict(project, environment(), TIMEOUT)) {

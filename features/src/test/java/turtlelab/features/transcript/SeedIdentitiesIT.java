@@ -6,11 +6,9 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.join.base.ThoroughMode;
+import turtlelab.common.base.ThoroughMode;
 
-/**
- * A test that reproduces the second seed's last listing, with Debian's etcdctl and ours.
- */
+/** A test that reproduces the second seed's last listing, with Debian's etcdctl and ours. */
 class SeedIdentitiesIT {
 
     @TempDir Path folder;
@@ -23,7 +21,9 @@ class SeedIdentitiesIT {
 
     @Test
     void membersAddedAtThePostsTimestampsGetItsMemberIds() throws IOException {
-        TranscriptRunner.clocked(folder, List.of(TranscriptRunner.Etcdctl.DEBIANS, TranscriptRunner.Etcdctl.OURS))
+        TranscriptRunner.clocked(
+                        folder,
+                        List.of(TranscriptRunner.Etcdctl.DEBIANS, TranscriptRunner.Etcdctl.OURS))
                 .run("", "identities.transcript");
     }
 }

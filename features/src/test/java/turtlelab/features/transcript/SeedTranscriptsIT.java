@@ -14,11 +14,12 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import turtlelab.join.base.ThoroughMode;
+import turtlelab.common.base.ThoroughMode;
 import turtlelab.labctl.lab.Engine;
 
 /**
- * Tests that replay the seeds' walkthroughs verbatim, on their addresses and so with their member IDs: on turtled and real etcd, with Debian's etcdctl and ours.
+ * Tests that replay the seeds' walkthroughs verbatim, on their addresses and so with their member
+ * IDs: on turtled and real etcd, with Debian's etcdctl and ours.
  */
 @ParameterizedClass
 @MethodSource("turtlelab.features.transcript.TranscriptRunner#engines")
@@ -56,7 +57,8 @@ class SeedTranscriptsIT {
 
     @Test
     void labctlWritesTheSettingsThatTheThreeStartWith() throws IOException {
-        TranscriptRunner.on(engine, folder, TranscriptRunner.Etcdctl.OURS).run("", "settings.transcript");
+        TranscriptRunner.on(engine, folder, TranscriptRunner.Etcdctl.OURS)
+                .run("", "settings.transcript");
     }
 
     @ParameterizedTest

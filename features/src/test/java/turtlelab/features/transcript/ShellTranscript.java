@@ -6,16 +6,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A list of commands with their expected output. A line {@code $ COMMAND} is run; the following lines must match its stdout and stderr literally, except for {@code {PATTERN}}s. A trailing {@code [5]} is a non-zero exit code. Lines that begin with {@code #} are comments.
+ * A list of commands with their expected output. A line {@code $ COMMAND} is run; the following
+ * lines must match its stdout and stderr literally, except for {@code {PATTERN}}s. A trailing
+ * {@code [5]} is a non-zero exit code. Lines that begin with {@code #} are comments.
  */
 record ShellTranscript(List<Exchange> exchanges) {
 
     private static final LinePlaceholders MASKS =
             new LinePlaceholders(Pattern.compile("\\{([^}]*)}"), mask -> mask.group(1));
 
-    /**
- * One command and its expected output.
- */
+    /** One command and its expected output. */
     record Exchange(String command, List<String> expected) {
 
         boolean matches(String output) {

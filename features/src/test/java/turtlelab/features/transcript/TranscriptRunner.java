@@ -15,12 +15,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
-import turtlelab.features.stage.BuiltPrograms;
+import turtlelab.features.fixture.BuiltPrograms;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.ProgramLocator;
 
 /**
  * A runner that executes a transcript on an engine and compares all output.
+ *
  * @param etcdctls every etcdctl line is run with each of these in turn
  * @param clocked whether the daemon is turtled with its time read from the file {@code clock}
  */
@@ -30,9 +31,7 @@ record TranscriptRunner(Path folder, Engine engine, List<Etcdctl> etcdctls, bool
     private static final Path DEBIANS = Path.of("/usr/bin/etcdctl");
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    /**
- * Keeps a slow host from changing the output.
- */
+    /** Keeps a slow host from changing the output. */
     private static final String SCRIPT =
             """
             #!/bin/sh
@@ -52,9 +51,7 @@ record TranscriptRunner(Path folder, Engine engine, List<Etcdctl> etcdctls, bool
             turtlelab.node.app.ClockedNode
             """;
 
-    /**
- * The etcdctl implementation to run.
- */
+    /** The etcdctl implementation to run. */
     enum Etcdctl {
         OURS,
         DEBIANS;
@@ -68,34 +65,26 @@ record TranscriptRunner(Path folder, Engine engine, List<Etcdctl> etcdctls, bool
         return new TranscriptRunner(folder, engine, List.of(etcdctl), false);
     }
 
-    /**
- * Runs on turtled, with a wall clock that the transcript sets.
- */
+    /** Runs on turtled, with a wall clock that the transcript sets. */
     static TranscriptRunner clocked(Path folder, List<Etcdctl> etcdctls) {
         return new TranscriptRunner(folder, Engine.TURTLED, etcdctls, true);
     }
 
-    /**
- * This run's engine, and real etcd unless it is skipped.
- */
+    /** This run's engine, and real etcd unless it is skipped. */
     static Stream<Engine> engines() {
         var asked = System.getProperty("lab.engine", "turtled").toUpperCase(Locale.ROOT);
         var oracle = Boolean.getBoolean("oracle.skip") ? Stream.<Engine>of() : Stream.of(ETCD);
         return Stream.concat(Stream.of(Engine.valueOf(asked)), oracle).distinct();
     }
 
-    /**
- * Builds the programs once in advance, instead of at the first command.
- */
+    /** Builds the programs once in advance, instead of at the first command. */
     static void build() {
         assume(IsolatedShell.isSupported(), "this machine lets users have no network of their own");
         BuiltPrograms.program("node/bin/turtled");
         BuiltPrograms.program("labctl/bin/etcdctl");
     }
 
-    /**
- * The daemon's command line, without flags.
- */
+    /** The daemon's command line, without flags. */
     private String daemon() {
         if (clocked) {
             var target = HOME.resolve("node/target");
@@ -111,9 +100,10 @@ record TranscriptRunner(Path folder, Engine engine, List<Etcdctl> etcdctls, bool
     }
 
     /**
- * Runs the named transcripts in sequence.
- * @param order of three nodes, for {@code $ORDER}
- */
+     * Runs the named transcripts in sequence.
+     *
+     * @param order of three nodes, for {@code $ORDER}
+     */
     void run(String order, String... names) throws IOException {
         link("bin/etcd", "#!/bin/sh\n" + daemon() + " \"$@\"\n");
         link("bin/labctl", "#!/bin/sh\nexec " + HOME.resolve("labctl/bin/labctl") + " \"$@\"\n");
@@ -145,7 +135,8 @@ record TranscriptRunner(Path folder, Engine engine, List<Etcdctl> etcdctls, bool
         }
     }
 
-    private void execute(ShellTranscript transcript, IsolatedShell isolatedShell) throws IOException {
+    private void execute(ShellTranscript transcript, IsolatedShell isolatedShell)
+            throws IOException {
         for (var exchange : transcript.exchanges()) {
             boolean isForEach = exchange.command().contains("etcdctl ");
             for (var each : isForEach ? etcdctls : etcdctls.subList(0, 1)) {
@@ -155,9 +146,7 @@ record TranscriptRunner(Path folder, Engine engine, List<Etcdctl> etcdctls, bool
         }
     }
 
-    /**
- * Selects the etcdctl for the following commands.
- */
+    /** Selects the etcdctl for the following commands. */
     private void select(Etcdctl etcdctl, IsolatedShell isolatedShell) throws IOException {
         isolatedShell.run("PATH=" + folder.resolve(etcdctl.name()) + ":$TOOLS");
     }

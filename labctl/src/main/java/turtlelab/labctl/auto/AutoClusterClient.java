@@ -5,48 +5,47 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import turtlelab.common.base.Clock;
+import turtlelab.common.client.GatewayCluster;
+import turtlelab.common.client.GatewayException;
+import turtlelab.common.client.LivenessProbe;
+import turtlelab.common.client.MembershipStatus;
+import turtlelab.common.client.RemoteKeySpace;
+import turtlelab.common.membership.auto.AutoClusterState;
+import turtlelab.common.membership.auto.AutoKeys;
+import turtlelab.common.membership.auto.DecisionLogEntry;
+import turtlelab.common.membership.auto.StoredKey;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.auto.AutoKeys;
-import turtlelab.join.auto.AutoClusterState;
-import turtlelab.join.auto.DecisionLogEntry;
-import turtlelab.join.auto.StoredKey;
-import turtlelab.join.base.Clock;
-import turtlelab.join.cluster.GatewayCluster;
-import turtlelab.join.cluster.GatewayException;
-import turtlelab.join.cluster.RemoteKeySpace;
-import turtlelab.join.cluster.MembershipStatus;
-import turtlelab.join.cluster.LivenessProbe;
 
-/**
- * A client for the keys and members of an automatic cluster. Its errors are user-facing.
- */
+/** A client for the keys and members of an automatic cluster. Its errors are user-facing. */
 public final class AutoClusterClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final GatewayCluster cluster;
     private final RemoteKeySpace keys;
 
-    /**
- * Connects through these client URLs.
- */
+    /** Connects through these client URLs. */
     public AutoClusterClient(List<String> clientUrls) {
         cluster = new GatewayCluster(clientUrls, TIMEOUT);
         keys = new RemoteKeySpace(cluster);
     }
 
     /**
- * The cluster's state at one moment.
- * @param decision the leader's current decision; empty if no host has ever led
- */
+     * The cluster's state at one moment.
+     *
+     * @param decision the leader's current decision; empty if no host has ever led
+     */
     public record Snapshot(
-            AutoClusterState state, MembershipStatus status, List<HostRow> hosts, Optional<DecisionLogEntry> decision) {
-        /**
- * A warning that this is not an automatic cluster; empty if hosts have volunteered.
- */
+            AutoClusterState state,
+            MembershipStatus status,
+            List<HostRow> hosts,
+            Optional<DecisionLogEntry> decision) {
+        /** A warning that this is not an automatic cluster; empty if hosts have volunteered. */
         public Optional<String> warning() {
             return hosts.isEmpty()
                     ? Optional.of(
-                            "no host has ever volunteered here, so membership is not automatic: start hosts with `turtled --hostname NAME`")
+                            "no host has ever volunteered here, so membership is not automatic:"
+                                    + " start hosts with `turtled --hostname NAME`")
                     : Optional.empty();
         }
     }
@@ -59,14 +58,18 @@ public final class AutoClusterClient {
         return execute(
                 () -> {
                     var stored = stored();
-                    var status = MembershipStatus.of(cluster, new LivenessProbe(Clock.SYSTEM, TIMEOUT));
+                    var status =
+                            MembershipStatus.of(cluster, new LivenessProbe(Clock.SYSTEM, TIMEOUT));
                     var decision =
                             stored.stream()
                                     .filter(it -> it.key().equals(AutoKeys.NOW))
                                     .findFirst()
                                     .flatMap(it -> DecisionLogEntry.read(it.value()));
                     return new Snapshot(
-                            AutoClusterState.of(stored), status, HostRow.of(stored, status), decision);
+                            AutoClusterState.of(stored),
+                            status,
+                            HostRow.of(stored, status),
+                            decision);
                 });
     }
 
@@ -81,9 +84,7 @@ public final class AutoClusterClient {
         return all.subList(Math.max(0, all.size() - max), all.size());
     }
 
-    /**
- * Sets the desired number of members, in the key that mgmt uses.
- */
+    /** Sets the desired number of members, in the key that mgmt uses. */
     public void size(int size) throws InterruptedException {
         put(AutoKeys.SIZE_2016, "" + size);
     }
@@ -96,16 +97,12 @@ public final class AutoClusterClient {
         delete(AutoKeys.PAUSED);
     }
 
-    /**
- * Bars the host from membership until it is allowed to volunteer again.
- */
+    /** Bars the host from membership until it is allowed to volunteer again. */
     public void revoke(String host) throws InterruptedException {
         put(AutoKeys.REVOKED + host, "");
     }
 
-    /**
- * Makes the host eligible again, and clears its penalties.
- */
+    /** Makes the host eligible again, and clears its penalties. */
     public void volunteer(String host) throws InterruptedException {
         for (var mark : List.of(AutoKeys.REVOKED, AutoKeys.PENALTY, AutoKeys.FLAPS)) {
             delete(mark + host);
@@ -132,7 +129,8 @@ public final class AutoClusterClient {
         var stored = new ArrayList<StoredKey>();
         for (var prefix : List.of(AutoKeys.MGMT, AutoKeys.OWN)) {
             for (var item : keys.under(prefix)) {
-                stored.add(new StoredKey(item.key(), item.value(), item.created(), item.modified()));
+                stored.add(
+                        new StoredKey(item.key(), item.value(), item.created(), item.modified()));
             }
         }
         return stored;

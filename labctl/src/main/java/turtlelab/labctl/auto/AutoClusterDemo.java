@@ -10,20 +10,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import turtlelab.common.base.Clock;
 import turtlelab.drivers.exec.CommandFailedException;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.ShellOutput;
-import turtlelab.join.base.Clock;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.ProgramLocator;
-import turtlelab.labctl.lab.room.PortCheck;
-import turtlelab.labctl.lab.room.Diagnostic;
-import turtlelab.labctl.lab.room.LabPreflight;
-import turtlelab.labctl.lab.room.ResourceCheck;
+import turtlelab.labctl.lab.preflight.Diagnostic;
+import turtlelab.labctl.lab.preflight.LabPreflight;
+import turtlelab.labctl.lab.preflight.PortCheck;
+import turtlelab.labctl.lab.preflight.ResourceCheck;
 
 /**
- * A demo of the blog post about automatic clustering, in one terminal. Its hosts are local child processes on the post's ports, and exit with it.
+ * A demo of the blog post about automatic clustering, in one terminal. Its hosts are local child
+ * processes on the post's ports, and exit with it.
  */
 public final class AutoClusterDemo implements AutoCloseable {
     private static final int FIRST_PORT = 2379;
@@ -32,14 +33,10 @@ public final class AutoClusterDemo implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
     private static final int STOP_TIMEOUT_SECONDS = 16;
 
-    /**
- * The default heap of turtled.
- */
+    /** The default heap of turtled. */
     private static final String HEAP = "256m";
 
-    /**
- * The default listen address of the first host.
- */
+    /** The default listen address of the first host. */
     private static final String DEFAULT_ADDRESS = "127.0.0.1";
 
     private final String address;
@@ -50,10 +47,12 @@ public final class AutoClusterDemo implements AutoCloseable {
     private final List<Process> processes = new ArrayList<>();
 
     /**
- * Creates the demo without starting it.
- * @param folder the parent of each host's data directory and log
- */
-    public AutoClusterDemo(String address, Path program, Path folder, Clock time, Consumer<String> output) {
+     * Creates the demo without starting it.
+     *
+     * @param folder the parent of each host's data directory and log
+     */
+    public AutoClusterDemo(
+            String address, Path program, Path folder, Clock time, Consumer<String> output) {
         this.address = address;
         this.program = program;
         this.folder = folder;
@@ -61,9 +60,7 @@ public final class AutoClusterDemo implements AutoCloseable {
         this.output = output;
     }
 
-    /**
- * Starts the hosts, and waits until {@code size} of them are members.
- */
+    /** Starts the hosts, and waits until {@code size} of them are members. */
     public void begin(int hosts, int size) throws IOException, InterruptedException {
         prepare(program, output);
         for (int number = 1; number <= hosts; number++) {
@@ -73,9 +70,10 @@ public final class AutoClusterDemo implements AutoCloseable {
     }
 
     /**
- * Fails unless this machine has the ports, memory and disk space for the hosts.
- * @param folder where their directory will be created
- */
+     * Fails unless this machine has the ports, memory and disk space for the hosts.
+     *
+     * @param folder where their directory will be created
+     */
     public static void preflight(String address, int hosts, Path folder) {
         var resources = new ResourceCheck(Engine.TURTLED, HEAP, folder);
         LabPreflight.requireNoProblems(
@@ -95,9 +93,7 @@ public final class AutoClusterDemo implements AutoCloseable {
                                         .check("try again later, or use a seat (--seat N)"));
     }
 
-    /**
- * Builds turtled once if it runs from source; otherwise each host would build it.
- */
+    /** Builds turtled once if it runs from source; otherwise each host would build it. */
     public static void prepare(Path program, Consumer<String> output) throws InterruptedException {
         var building = ProgramLocator.buildCommand(program);
         if (building.isEmpty()) {
@@ -109,18 +105,14 @@ public final class AutoClusterDemo implements AutoCloseable {
         }
     }
 
-    /**
- * Sets a new cluster size and waits for it.
- */
+    /** Sets a new cluster size and waits for it. */
     public void resize(int size, int hosts) throws InterruptedException {
         output.accept("$ labctl auto size " + size);
         cluster().size(size);
         await(size, hosts);
     }
 
-    /**
- * A client that uses all started hosts.
- */
+    /** A client that uses all started hosts. */
     public AutoClusterClient cluster() {
         var urls = new ArrayList<String>();
         for (int number = 1; number <= processes.size(); number++) {
@@ -211,9 +203,7 @@ public final class AutoClusterDemo implements AutoCloseable {
         }
     }
 
-    /**
- * Stops the hosts in reverse order; no process is left behind.
- */
+    /** Stops the hosts in reverse order; no process is left behind. */
     @Override
     public void close() throws InterruptedException {
         for (var process : processes.reversed()) {

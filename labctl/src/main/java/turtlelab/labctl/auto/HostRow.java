@@ -5,14 +5,15 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import turtlelab.join.auto.AutoKeys;
-import turtlelab.join.auto.AutoClusterState;
-import turtlelab.join.auto.StoredKey;
-import turtlelab.join.auto.Volunteer;
-import turtlelab.join.cluster.MembershipStatus;
+import turtlelab.common.client.MembershipStatus;
+import turtlelab.common.membership.auto.AutoClusterState;
+import turtlelab.common.membership.auto.AutoKeys;
+import turtlelab.common.membership.auto.StoredKey;
+import turtlelab.common.membership.auto.Volunteer;
 
 /**
  * A host of an automatic cluster at one moment.
+ *
  * @param state client, volunteer, nominated, learner, member, leaving, dead, revoked or penalised
  * @param member its member ID as etcd prints it; empty if it is not a member
  * @param flaps the number of its recent failures
@@ -20,9 +21,7 @@ import turtlelab.join.cluster.MembershipStatus;
 public record HostRow(
         String name, String state, String member, List<String> peerUrls, String zone, int flaps) {
 
-    /**
- * All known hosts, sorted by name.
- */
+    /** All known hosts, sorted by name. */
     static List<HostRow> of(List<StoredKey> keys, MembershipStatus status) {
         var cluster = AutoClusterState.of(keys);
         var names = new TreeSet<String>();
@@ -49,7 +48,10 @@ public record HostRow(
                 status.members().stream()
                         .filter(it -> !Collections.disjoint(it.member().peerUrls(), urls))
                         .findFirst();
-        var state = memberStatus.map(it -> state(it, offer)).orElseGet(() -> state(name, cluster, offer));
+        var state =
+                memberStatus
+                        .map(it -> state(it, offer))
+                        .orElseGet(() -> state(name, cluster, offer));
         return new HostRow(
                 name,
                 state,

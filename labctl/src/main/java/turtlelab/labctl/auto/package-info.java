@@ -1,6 +1,4 @@
-/**
- * A client for automatic clusters, and a local demo.
- */
+/** A client for automatic clusters, and a local demo. */
 @NullMarked
 package turtlelab.labctl.auto;
 

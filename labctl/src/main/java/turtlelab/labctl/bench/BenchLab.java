@@ -5,19 +5,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.bench.work.BenchTargets;
+import turtlelab.labctl.bench.workload.BenchTargets;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.action.TemporaryLab;
 import turtlelab.labctl.lab.action.UpAction;
-import turtlelab.labctl.lab.look.LabStatus;
-import turtlelab.labctl.lab.look.NodeReport;
+import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.render.ProgressReporter;
 
-/**
- * A temporary three-node lab of one engine, on unused loopback addresses.
- */
+/** A temporary three-node lab of one engine, on unused loopback addresses. */
 final class BenchLab implements AutoCloseable {
 
     static final int NODES = 3;
@@ -35,9 +33,7 @@ final class BenchLab implements AutoCloseable {
         this.lab = temporary.live().withLab(temporary.live().lab().withTls(tls));
     }
 
-    /**
- * Creates and starts a lab of this engine.
- */
+    /** Creates and starts a lab of this engine. */
     static BenchLab create(Engine engine, WarmBench.Plan plan) throws InterruptedException {
         var created = new BenchLab(TemporaryLab.open(engine, plan.heap(), NODES), plan.tls());
         created.up();
@@ -65,9 +61,7 @@ final class BenchLab implements AutoCloseable {
         return lab;
     }
 
-    /**
- * The current leader.
- */
+    /** The current leader. */
     NodeSpec leader() throws InterruptedException {
         return leaderReport().node();
     }
@@ -82,9 +76,7 @@ final class BenchLab implements AutoCloseable {
                                         "no leader among " + lab.lab().names()));
     }
 
-    /**
- * All client URLs, the leader's first, so that clients are spread alike for every engine.
- */
+    /** All client URLs, the leader's first, so that clients are spread alike for every engine. */
     BenchTargets targets() throws InterruptedException {
         var leader = leader();
         var others = lab.lab().nodes().stream().filter(node -> !node.equals(leader));
@@ -92,23 +84,17 @@ final class BenchLab implements AutoCloseable {
         return new BenchTargets(urls.toList(), lab.tls(CertSubject.ROOT));
     }
 
-    /**
- * The time from launch to a healthy cluster.
- */
+    /** The time from launch to a healthy cluster. */
     double startMillis() {
         return startMillis;
     }
 
-    /**
- * The CPU time per node until the cluster was healthy.
- */
+    /** The CPU time per node until the cluster was healthy. */
     double startCpuMillis() {
         return startCpuMillis;
     }
 
-    /**
- * The number of elections since the cluster was first healthy.
- */
+    /** The number of elections since the cluster was first healthy. */
     int elections() throws InterruptedException {
         return Math.toIntExact(term() - firstTerm);
     }
@@ -117,9 +103,7 @@ final class BenchLab implements AutoCloseable {
         return leaderReport().status().orElseThrow().term();
     }
 
-    /**
- * The total CPU time of all nodes so far.
- */
+    /** The total CPU time of all nodes so far. */
     double cpuMillis() {
         return lab.lab().nodes().stream()
                 .flatMap(node -> lab.process(node).stream())
@@ -129,9 +113,7 @@ final class BenchLab implements AutoCloseable {
                 .sum();
     }
 
-    /**
- * The largest resident memory of any node.
- */
+    /** The largest resident memory of any node. */
     long residentBytes() {
         return lab.lab().nodes().stream()
                 .map(lab::process)

@@ -9,27 +9,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
-import turtlelab.join.base.Json;
-import turtlelab.labctl.bench.work.LoadResult;
+import turtlelab.common.base.Json;
+import turtlelab.labctl.bench.workload.LoadResult;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.render.TerminalTable;
 
-/**
- * The measurements of a benchmark, shown as medians over the rounds.
- */
+/** The measurements of a benchmark, shown as medians over the rounds. */
 public final class BenchResults {
 
-    /**
- * The unit of a measurement.
- */
+    /** The unit of a measurement. */
     enum Unit {
         PER_SECOND("/s"),
         MILLISECONDS("ms"),
         MEGABYTES("MB"),
 
-        /**
- * A count of unwanted events, summed over all rounds since a median would hide them.
- */
+        /** A count of unwanted events, summed over all rounds since a median would hide them. */
         TIMES("in all");
 
         private final String symbol;
@@ -58,9 +52,7 @@ public final class BenchResults {
                 .add(result);
     }
 
-    /**
- * A row per measurement and engine; the ratio is to the last engine.
- */
+    /** A row per measurement and engine; the ratio is to the last engine. */
     public List<String> table(int width) {
         var table =
                 new TerminalTable(
@@ -102,9 +94,7 @@ public final class BenchResults {
         return median(runs, LoadResult::perSecond) / median(base, LoadResult::perSecond);
     }
 
-    /**
- * The results as a JSON array, with the value of each round.
- */
+    /** The results as a JSON array, with the value of each round. */
     public String json() {
         var array = JsonNodeFactory.instance.arrayNode();
         rows.forEach(

@@ -1,11 +1,12 @@
 package turtlelab.labctl.bench;
 
 import java.time.Duration;
-import turtlelab.labctl.bench.work.BenchTargets;
-import turtlelab.labctl.bench.work.BenchWorkload;
+import turtlelab.labctl.bench.workload.BenchTargets;
+import turtlelab.labctl.bench.workload.BenchWorkload;
 
 /**
- * A warm-up that runs a workload until throughput stops rising, since engines need different times to reach a steady state.
+ * A warm-up that runs a workload until throughput stops rising, since engines need different times
+ * to reach a steady state.
  */
 final class BenchWarmUp {
 

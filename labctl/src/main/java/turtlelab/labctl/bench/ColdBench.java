@@ -7,7 +7,8 @@ import turtlelab.labctl.lab.action.TemporaryLab;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
- * A benchmark of a cluster's first minute, which is when a lab is used. Only one cluster runs at a time, since a newly started one uses CPU even when idle.
+ * A benchmark of a cluster's first minute, which is when a lab is used. Only one cluster runs at a
+ * time, since a newly started one uses CPU even when idle.
  */
 public final class ColdBench {
     private static final BenchResults.Unit MILLIS = BenchResults.Unit.MILLISECONDS;
@@ -28,9 +29,7 @@ public final class ColdBench {
         }
     }
 
-    /**
- * Creates and removes a fresh lab for each round, schedule and engine.
- */
+    /** Creates and removes a fresh lab for each round, schedule and engine. */
     public BenchResults run() throws InterruptedException {
         try (var _ = TemporaryLab.closedAtCtrlC(progress)) {
             warmClients();
@@ -43,11 +42,12 @@ public final class ColdBench {
         return results;
     }
 
-    /**
- * Otherwise labctl's own warm-up would count against the first engine.
- */
+    /** Otherwise labctl's own warm-up would count against the first engine. */
     private void warmClients() throws InterruptedException {
-        var workloads = schedules.stream().flatMap(it -> it.phases().stream()).map(ColdSchedule.Phase::workload);
+        var workloads =
+                schedules.stream()
+                        .flatMap(it -> it.phases().stream())
+                        .map(ColdSchedule.Phase::workload);
         try (var lab = BenchLab.create(plan.engines().getLast(), plan)) {
             for (var workload : workloads.distinct().toList()) {
                 progress.note("warming up the clients: " + workload.name());
@@ -69,7 +69,8 @@ public final class ColdBench {
         }
     }
 
-    private void measure(ColdSchedule schedule, Engine engine, BenchLab lab) throws InterruptedException {
+    private void measure(ColdSchedule schedule, Engine engine, BenchLab lab)
+            throws InterruptedException {
         results.add("time to healthy", engine, MILLIS, lab.startMillis());
         results.add("CPU of a node's start", engine, MILLIS, lab.startCpuMillis());
         var targets = lab.targets();

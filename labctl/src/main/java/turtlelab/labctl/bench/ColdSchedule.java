@@ -3,32 +3,30 @@ package turtlelab.labctl.bench;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
-import turtlelab.labctl.bench.work.UnaryWorkload;
-import turtlelab.labctl.bench.work.UnaryLoad;
-import turtlelab.labctl.bench.work.BenchWorkload;
+import turtlelab.labctl.bench.workload.BenchWorkload;
+import turtlelab.labctl.bench.workload.UnaryLoad;
+import turtlelab.labctl.bench.workload.UnaryWorkload;
 
-/**
- * A sequence of workloads for one fresh cluster, from its first second on.
- */
+/** A sequence of workloads for one fresh cluster, from its first second on. */
 record ColdSchedule(List<Phase> phases) {
     private static final BenchWorkload PUT = new UnaryWorkload(UnaryLoad.Put.of(64));
     private static final Phase FIRST = new Phase(PUT, 0, 10);
 
-    /**
- * A minute of writes; and reads and transactions after the first writes.
- */
+    /** A minute of writes; and reads and transactions after the first writes. */
     static final List<ColdSchedule> ALL =
             List.of(
-                    new ColdSchedule(List.of(FIRST, new Phase(PUT, 10, 30), new Phase(PUT, 30, 60))),
+                    new ColdSchedule(
+                            List.of(FIRST, new Phase(PUT, 10, 30), new Phase(PUT, 30, 60))),
                     new ColdSchedule(
                             List.of(
                                     FIRST,
-                                    new Phase(new UnaryWorkload(new UnaryLoad.Range(64, false)), 10, 15),
+                                    new Phase(
+                                            new UnaryWorkload(new UnaryLoad.Range(64, false)),
+                                            10,
+                                            15),
                                     new Phase(new UnaryWorkload(new UnaryLoad.Txn(64)), 15, 20))));
 
-    /**
- * One workload and its time span, in seconds since the cluster started.
- */
+    /** One workload and its time span, in seconds since the cluster started. */
     record Phase(BenchWorkload workload, int from, int to) {
         String name() {
             return "%d-%d s: %s".formatted(from, to, workload.name());
@@ -40,8 +38,8 @@ record ColdSchedule(List<Phase> phases) {
     }
 
     /**
- * The schedules up to their last selected phase; earlier phases stay, as they age the cluster.
- */
+     * The schedules up to their last selected phase; earlier phases stay, as they age the cluster.
+     */
     static List<ColdSchedule> select(Predicate<String> wanted) {
         var truncated =
                 ALL.stream()
@@ -49,7 +47,9 @@ record ColdSchedule(List<Phase> phases) {
                         .filter(it -> !it.phases.isEmpty())
                         .distinct()
                         .toList();
-        return truncated.stream().filter(it -> truncated.stream().noneMatch(it::isPrefixOf)).toList();
+        return truncated.stream()
+                .filter(it -> truncated.stream().noneMatch(it::isPrefixOf))
+                .toList();
     }
 
     private ColdSchedule upToLast(Predicate<String> wanted) {

@@ -4,17 +4,18 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import turtlelab.labctl.bench.work.GrpcLoadLoop;
-import turtlelab.labctl.bench.work.BenchConnections;
-import turtlelab.labctl.bench.work.UnaryLoad;
-import turtlelab.labctl.bench.work.BenchTargets;
+import turtlelab.labctl.bench.workload.BenchConnections;
+import turtlelab.labctl.bench.workload.BenchTargets;
+import turtlelab.labctl.bench.workload.GrpcLoadLoop;
+import turtlelab.labctl.bench.workload.UnaryLoad;
 import turtlelab.labctl.fault.KillFault;
 import turtlelab.labctl.lab.action.HealthWaiter;
 import turtlelab.labctl.lab.action.StartAction;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
- * A benchmark of the write outage after kill -9 of the leader. Eight clients write to the two surviving nodes; each call times out after 300 ms and is retried.
+ * A benchmark of the write outage after kill -9 of the leader. Eight clients write to the two
+ * surviving nodes; each call times out after 300 ms and is retried.
  */
 record FailoverBench(BenchLab lab) {
 
@@ -32,7 +33,8 @@ record FailoverBench(BenchLab lab) {
         var survivors = new ArrayList<>(all.urls());
         survivors.remove(lab.lab().urls(leader).client());
         var acknowledged = new ConcurrentLinkedQueue<Long>();
-        try (var connections = BenchConnections.open(new BenchTargets(survivors, all.tls()), CLIENTS)) {
+        try (var connections =
+                BenchConnections.open(new BenchTargets(survivors, all.tls()), CLIENTS)) {
             var loop = new GrpcLoadLoop(UnaryLoad.Put.of(CLIENTS), connections, CALL_TIMEOUT);
             var killer = Thread.ofVirtual().name("killer").start(() -> killAfterDelay(kill));
             long end = System.nanoTime() + LENGTH.toNanos();
@@ -40,8 +42,10 @@ record FailoverBench(BenchLab lab) {
             killer.join();
             acknowledged.add(end);
         }
-        new StartAction(kill.lab(), ProgressReporter.silent(), Duration.ofMinutes(1)).run(List.of(kill.node()));
-        new HealthWaiter(lab.lab(), ProgressReporter.silent(), RECOVERY_TIMEOUT).await(lab.lab().lab().nodes());
+        new StartAction(kill.lab(), ProgressReporter.silent(), Duration.ofMinutes(1))
+                .run(List.of(kill.node()));
+        new HealthWaiter(lab.lab(), ProgressReporter.silent(), RECOVERY_TIMEOUT)
+                .await(lab.lab().lab().nodes());
         return longestGap(acknowledged.stream().sorted().toList()) / 1e6;
     }
 

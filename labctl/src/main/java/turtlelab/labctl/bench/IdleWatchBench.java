@@ -1,8 +1,8 @@
 package turtlelab.labctl.bench;
 
 import com.google.protobuf.ByteString;
-import turtlelab.labctl.bench.work.BenchConnections;
-import turtlelab.labctl.bench.work.CountingWatches;
+import turtlelab.labctl.bench.workload.BenchConnections;
+import turtlelab.labctl.bench.workload.CountingWatches;
 
 /**
  * A benchmark of the leader's memory growth with idle watches of one key, a thousand per stream.

@@ -5,9 +5,7 @@ import turtlelab.labctl.lab.action.StartAction;
 import turtlelab.labctl.lab.action.StopAction;
 import turtlelab.labctl.render.ProgressReporter;
 
-/**
- * A benchmark of the time that all three nodes take from launch to healthy, with existing data.
- */
+/** A benchmark of the time that all three nodes take from launch to healthy, with existing data. */
 record RestartBench(BenchLab lab) {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -4,19 +4,21 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import turtlelab.labctl.bench.work.UnaryWorkload;
-import turtlelab.labctl.bench.work.GrpcLoadLoop;
-import turtlelab.labctl.bench.work.FanOutWorkload;
-import turtlelab.labctl.bench.work.KeepAliveWorkload;
-import turtlelab.labctl.bench.work.UnaryLoad;
-import turtlelab.labctl.bench.work.V2Workload;
-import turtlelab.labctl.bench.work.BenchWorkload;
+import turtlelab.labctl.bench.workload.BenchWorkload;
+import turtlelab.labctl.bench.workload.FanOutWorkload;
+import turtlelab.labctl.bench.workload.GrpcLoadLoop;
+import turtlelab.labctl.bench.workload.KeepAliveWorkload;
+import turtlelab.labctl.bench.workload.UnaryLoad;
+import turtlelab.labctl.bench.workload.UnaryWorkload;
+import turtlelab.labctl.bench.workload.V2Workload;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.action.TemporaryLab;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
- * A benchmark that compares engines. Their labs run at the same time and are loaded alternately (A-B-A-B), so that background noise affects both. Each workload first has an unmeasured {@link BenchWarmUp}.
+ * A benchmark that compares engines. Their labs run at the same time and are loaded alternately
+ * (A-B-A-B), so that background noise affects both. Each workload first has an unmeasured {@link
+ * BenchWarmUp}.
  */
 public final class WarmBench {
 
@@ -46,19 +48,21 @@ public final class WarmBench {
     public WarmBench(Plan plan, ProgressReporter progress) {
         this.plan = plan;
         this.progress = progress;
-        this.workloads = WORKLOADS.stream().filter(workload -> plan.includes(workload.name())).toList();
+        this.workloads =
+                WORKLOADS.stream().filter(workload -> plan.includes(workload.name())).toList();
     }
 
     /**
- * The benchmark settings.
- * @param only substrings that select workloads by name; empty for all
- * @param rounds how often each workload runs on each engine
- * @param length the duration of each run
- * @param fill the number of distinct keys to put first, 0 for none
- * @param watches the number of idle watches whose memory to measure, 0 for none
- * @param heap the Java heap of each turtled
- * @param busy the number of competing CPU-bound processes
- */
+     * The benchmark settings.
+     *
+     * @param only substrings that select workloads by name; empty for all
+     * @param rounds how often each workload runs on each engine
+     * @param length the duration of each run
+     * @param fill the number of distinct keys to put first, 0 for none
+     * @param watches the number of idle watches whose memory to measure, 0 for none
+     * @param heap the Java heap of each turtled
+     * @param busy the number of competing CPU-bound processes
+     */
     public record Plan(
             List<Engine> engines,
             List<String> only,
@@ -75,17 +79,13 @@ public final class WarmBench {
             only = List.copyOf(only);
         }
 
-        /**
- * Whether the measurement of this name is selected.
- */
+        /** Whether the measurement of this name is selected. */
         boolean includes(String name) {
             return only.isEmpty() || only.stream().anyMatch(name::contains);
         }
     }
 
-    /**
- * Creates the labs, measures, and removes the labs.
- */
+    /** Creates the labs, measures, and removes the labs. */
     public BenchResults run() throws InterruptedException {
         var labs = new LinkedHashMap<Engine, BenchLab>();
         var guard = TemporaryLab.closedAtCtrlC(progress);
@@ -130,7 +130,8 @@ public final class WarmBench {
         }
     }
 
-    private void measureMemoryAndRecovery(int round, Engine engine, BenchLab lab) throws InterruptedException {
+    private void measureMemoryAndRecovery(int round, Engine engine, BenchLab lab)
+            throws InterruptedException {
         var memory = BenchResults.Unit.MEGABYTES;
         results.add("memory of a node", engine, memory, lab.residentBytes() / 1024.0 / 1024.0);
         if (plan.watches() > 0) {
@@ -160,7 +161,8 @@ public final class WarmBench {
             progress.note("putting %d keys into %s".formatted(plan.fill(), engine));
             var load = UnaryLoad.Put.filling(plan.fill());
             var bound = new GrpcLoadLoop.Bound(FILL_TIMEOUT, plan.fill());
-            results.add("fill, 512 clients", engine, new UnaryWorkload(load).run(lab.targets(), bound));
+            results.add(
+                    "fill, 512 clients", engine, new UnaryWorkload(load).run(lab.targets(), bound));
         }
     }
 

@@ -1,6 +1,4 @@
-/**
- * Benchmarks that compare engines in temporary labs.
- */
+/** Benchmarks that compare engines in temporary labs. */
 @NullMarked
 package turtlelab.labctl.bench;
 

@@ -2,9 +2,7 @@ package turtlelab.labctl.cert;
 
 import java.util.Locale;
 
-/**
- * A way to make a certificate invalid on purpose.
- */
+/** A way to make a certificate invalid on purpose. */
 public enum CertDefect {
     EXPIRED,
     OTHER_HOST,

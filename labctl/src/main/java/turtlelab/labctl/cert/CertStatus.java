@@ -6,22 +6,21 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import turtlelab.common.tls.CertificateInfo;
+import turtlelab.common.tls.Pem;
+import turtlelab.common.tls.TlsFileException;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.tls.CertificateInfo;
-import turtlelab.join.tls.Pem;
-import turtlelab.join.tls.TlsFileException;
 
 /**
  * The result of validating a certificate.
+ *
  * @param info empty if the certificate is unreadable
  * @param defect a phrase; empty if the certificate is valid
  */
 public record CertStatus(CertSubject subject, Optional<CertificateInfo> info, String defect) {
     public static final String REVOKED = "revoked";
 
-    /**
- * Validates the copy in the CA's own folder.
- */
+    /** Validates the copy in the CA's own folder. */
     public static CertStatus of(LabCa ca, CertSubject subject) {
         return of(
                 ca,
@@ -45,8 +44,7 @@ public record CertStatus(CertSubject subject, Optional<CertificateInfo> info, St
 
     private static String defect(LabCa ca, CertificateInfo info, Optional<String> host) {
         var now = Instant.now();
-        if (!info.isSignedBy(
-                Pem.certificates(ca.certificate(LabCa.SELF)).getFirst())) {
+        if (!info.isSignedBy(Pem.certificates(ca.certificate(LabCa.SELF)).getFirst())) {
             return "of another authority";
         }
         if (Pem.revoked(ca.revocations()).contains(info.certificate().getSerialNumber())) {

@@ -5,14 +5,13 @@ import turtlelab.drivers.exec.LabException;
 
 /**
  * The subject of a lab certificate.
+ *
  * @param name the base name of its files
  * @param commonName may be empty
  * @param hosts its subject alternative names; none for a client
  */
 public record CertSubject(String name, String commonName, List<String> hosts) {
-    /**
- * The CN required of peers. It contains a space, so it cannot be a user name.
- */
+    /** The CN required of peers. It contains a space, so it cannot be a user name. */
     static final String PEER_CN = "lab member";
 
     static final String CLIENT_PREFIX = "client-";
@@ -23,9 +22,7 @@ public record CertSubject(String name, String commonName, List<String> hosts) {
     /** For the JSON gateway, which refuses common names while authentication is on. */
     public static final CertSubject CLIENT_NO_CN = new CertSubject("nameless", "", List.of());
 
-    /**
- * For labctl's requests to the peer port.
- */
+    /** For labctl's requests to the peer port. */
     public static final CertSubject LABCTL_PEER = new CertSubject("visitor", PEER_CN, List.of());
 
     public static CertSubject user(String name) {
@@ -37,9 +34,7 @@ public record CertSubject(String name, String commonName, List<String> hosts) {
         return new CertSubject(CLIENT_PREFIX + name, name, List.of());
     }
 
-    /**
- * Whether the argument is its name, or that of its node or user.
- */
+    /** Whether the argument is its name, or that of its node or user. */
     public boolean matches(String arg) {
         return List.of(arg, CLIENT_PREFIX + arg, arg + "-server", arg + "-peer").contains(name);
     }

@@ -15,24 +15,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import turtlelab.join.tls.CertificateIssuer;
-import turtlelab.join.tls.CertifiedKey;
-import turtlelab.join.tls.Pem;
-import turtlelab.join.tls.Tls;
-import turtlelab.join.tls.TlsFiles;
-import turtlelab.join.tls.TlsFileException;
+import turtlelab.common.tls.CertificateIssuer;
+import turtlelab.common.tls.CertifiedKey;
+import turtlelab.common.tls.Pem;
+import turtlelab.common.tls.Tls;
+import turtlelab.common.tls.TlsFileException;
+import turtlelab.common.tls.TlsFiles;
 
 /**
- * A lab's certificate authority and the certificates it issued, in a folder that only its owner can read.
+ * A lab's certificate authority and the certificates it issued, in a folder that only its owner can
+ * read.
  */
 public final class LabCa {
     public static final Duration DEFAULT_VALIDITY = Duration.ofDays(365);
     private static final Duration CA_VALIDITY = Duration.ofDays(3653);
     private static final String SERIALS = ".serials";
 
-    /**
- * The subject of the CA itself.
- */
+    /** The subject of the CA itself. */
     public static final CertSubject SELF = new CertSubject("ca", "Turtle Lab CA", List.of());
 
     private final Path folder;
@@ -62,9 +61,7 @@ public final class LabCa {
         return Files.exists(certificate(SELF));
     }
 
-    /**
- * The TLS files for a client.
- */
+    /** The TLS files for a client. */
     public TlsFiles files(CertSubject subject) {
         return new TlsFiles(
                 certificate(subject).toString(),
@@ -72,16 +69,12 @@ public final class LabCa {
                 certificate(SELF).toString());
     }
 
-    /**
- * The loaded TLS credentials for a client.
- */
+    /** The loaded TLS credentials for a client. */
     public synchronized Tls tls(CertSubject subject) {
         return cache.computeIfAbsent(subject, it -> files(it).read());
     }
 
-    /**
- * Creates the CA and labctl's own certificates if they are missing.
- */
+    /** Creates the CA and labctl's own certificates if they are missing. */
     public synchronized void initialize() {
         if (!exists()) {
             newCa().write(certificate(SELF), key(SELF));
@@ -92,18 +85,28 @@ public final class LabCa {
         clients().forEach(it -> issueIfMissing(it, DEFAULT_VALIDITY));
     }
 
-    /**
- * The subjects of labctl's and all users' client certificates.
- */
+    /** The subjects of labctl's and all users' client certificates. */
     public List<CertSubject> clients() {
         try (var files = Files.list(folder)) {
             var users =
                     files.map(it -> String.valueOf(it.getFileName()))
-                            .filter(it -> it.startsWith(CertSubject.CLIENT_PREFIX) && it.endsWith(SERIALS))
+                            .filter(
+                                    it ->
+                                            it.startsWith(CertSubject.CLIENT_PREFIX)
+                                                    && it.endsWith(SERIALS))
                             .sorted()
-                            .map(it -> it.substring(CertSubject.CLIENT_PREFIX.length(), it.lastIndexOf('.')))
+                            .map(
+                                    it ->
+                                            it.substring(
+                                                    CertSubject.CLIENT_PREFIX.length(),
+                                                    it.lastIndexOf('.')))
                             .map(CertSubject::user);
-            return Stream.concat(Stream.of(CertSubject.LABCTL_PEER, CertSubject.CLIENT_NO_CN, CertSubject.ROOT), users)
+            return Stream.concat(
+                            Stream.of(
+                                    CertSubject.LABCTL_PEER,
+                                    CertSubject.CLIENT_NO_CN,
+                                    CertSubject.ROOT),
+                            users)
                     .distinct()
                     .toList();
         } catch (IOException e) {
@@ -111,9 +114,7 @@ public final class LabCa {
         }
     }
 
-    /**
- * Issues a certificate unless the subject has one.
- */
+    /** Issues a certificate unless the subject has one. */
     public synchronized void issueIfMissing(CertSubject subject, Duration validity) {
         if (Files.notExists(certificate(subject))) {
             renew(subject, validity);
@@ -121,15 +122,13 @@ public final class LabCa {
     }
 
     /**
- * Issues a new certificate. The key is reused unless revoked, so that only one file changes.
- */
+     * Issues a new certificate. The key is reused unless revoked, so that only one file changes.
+     */
     public synchronized void renew(CertSubject subject, Duration validity) {
         issue(subject, issuer(), request(subject, subject.hosts(), validity));
     }
 
-    /**
- * Issues a deliberately invalid certificate.
- */
+    /** Issues a deliberately invalid certificate. */
     public synchronized void invalidate(CertSubject subject, CertDefect defect) {
         var hosts = defect == CertDefect.OTHER_HOST ? List.of("192.0.2.1") : subject.hosts();
         var validity = defect == CertDefect.EXPIRED ? Duration.ofHours(-1) : DEFAULT_VALIDITY;
@@ -139,9 +138,7 @@ public final class LabCa {
                 request(subject, hosts, validity));
     }
 
-    /**
- * Revokes every certificate ever issued to the subject.
- */
+    /** Revokes every certificate ever issued to the subject. */
     public synchronized void revoke(CertSubject subject) {
         var all = new TreeSet<>(Pem.revoked(revocations()));
         serials(subject).lines().map(it -> new BigInteger(it, 16)).forEach(all::add);
@@ -157,7 +154,8 @@ public final class LabCa {
                 .isPresent();
     }
 
-    private void issue(CertSubject subject, CertificateIssuer issuer, CertificateIssuer.Request request) {
+    private void issue(
+            CertSubject subject, CertificateIssuer issuer, CertificateIssuer.Request request) {
         var issued = issuer.issue(request, keys(subject));
         Pem.write(
                 folder.resolve(subject.name() + SERIALS),
@@ -186,14 +184,17 @@ public final class LabCa {
     }
 
     private CertificateIssuer issuer() {
-        return new CertificateIssuer(new CertifiedKey(Pem.certificates(certificate(SELF)), Pem.privateKey(key(SELF))));
+        return new CertificateIssuer(
+                new CertifiedKey(Pem.certificates(certificate(SELF)), Pem.privateKey(key(SELF))));
     }
 
     private static CertifiedKey newCa() {
         return CertificateIssuer.createCa(request(SELF, List.of(), CA_VALIDITY));
     }
 
-    private static CertificateIssuer.Request request(CertSubject subject, List<String> hosts, Duration validity) {
-        return new CertificateIssuer.Request("Turtle Lab", subject.commonName(), hosts, Instant.now().plus(validity));
+    private static CertificateIssuer.Request request(
+            CertSubject subject, List<String> hosts, Duration validity) {
+        return new CertificateIssuer.Request(
+                "Turtle Lab", subject.commonName(), hosts, Instant.now().plus(validity));
     }
 }

@@ -13,21 +13,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import turtlelab.drivers.api.DriverCapability;
+import turtlelab.common.tls.CertificateInfo;
+import turtlelab.common.tls.Pem;
 import turtlelab.drivers.api.Driver;
+import turtlelab.drivers.api.DriverCapability;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.tls.CertificateInfo;
-import turtlelab.join.tls.Pem;
+import turtlelab.drivers.exec.ShellCommand;
 
 /** A node's two certificates, and their copies in the folder {@code tls} beside its settings. */
 public record NodeCertificates(LabCa ca, Driver driver, NodeSpec node) {
     private static final int CLIENT_PORT = 2379;
 
     /**
- * Restricts the folder before a key is written. On a machine the daemon has its own account.
- */
+     * Restricts the folder before a key is written. On a machine the daemon has its own account.
+     */
     private static final String CREATE_FOLDER = "umask 077 && mkdir -p \"$0\" && chmod 700 \"$0\"";
 
     private static final String RESTRICT_KEYS =
@@ -43,7 +43,8 @@ public record NodeCertificates(LabCa ca, Driver driver, NodeSpec node) {
     }
 
     private CertSubject peer() {
-        return new CertSubject(node.name() + "-peer", CertSubject.PEER_CN, hosts(relayAddress().stream()));
+        return new CertSubject(
+                node.name() + "-peer", CertSubject.PEER_CN, hosts(relayAddress().stream()));
     }
 
     private List<String> hosts(Stream<String> more) {
@@ -64,9 +65,7 @@ public record NodeCertificates(LabCa ca, Driver driver, NodeSpec node) {
         return driver.location(node).address();
     }
 
-    /**
- * The address that labctl connects to, which differs for a cloud machine once it exists.
- */
+    /** The address that labctl connects to, which differs for a cloud machine once it exists. */
     private Optional<String> externalAddress() {
         try {
             return Optional.of(driver.endpoint(node, CLIENT_PORT).replaceFirst(":\\d+$", ""));
@@ -75,9 +74,7 @@ public record NodeCertificates(LabCa ca, Driver driver, NodeSpec node) {
         }
     }
 
-    /**
- * The source address of relayed peers, which their certificates must name. Sends no packet.
- */
+    /** The source address of relayed peers, which their certificates must name. Sends no packet. */
     private Optional<String> relayAddress() {
         if (!driver.capabilities().contains(DriverCapability.RELAY)) {
             return Optional.empty();
@@ -90,9 +87,7 @@ public record NodeCertificates(LabCa ca, Driver driver, NodeSpec node) {
         }
     }
 
-    /**
- * Installs the TLS files on a created node, and returns the settings that refer to them.
- */
+    /** Installs the TLS files on a created node, and returns the settings that refer to them. */
     public Map<String, String> install() {
         ca.initialize();
         for (var subject : subjects()) {
@@ -115,29 +110,23 @@ public record NodeCertificates(LabCa ca, Driver driver, NodeSpec node) {
     private void addSettings(String prefix, CertSubject subject, Map<String, String> settings) {
         settings.put(prefix + "CERT_FILE", pathOnNode(ca.certificate(subject)).toString());
         settings.put(prefix + "KEY_FILE", pathOnNode(ca.key(subject)).toString());
-        settings.put(
-                prefix + "TRUSTED_CA_FILE", pathOnNode(ca.certificate(LabCa.SELF)).toString());
+        settings.put(prefix + "TRUSTED_CA_FILE", pathOnNode(ca.certificate(LabCa.SELF)).toString());
         settings.put(prefix + "CLIENT_CERT_AUTH", "true");
     }
 
     /**
- * Updates each of the node's copies atomically; the daemon uses them for its next connection.
- */
+     * Updates each of the node's copies atomically; the daemon uses them for its next connection.
+     */
     public void upload() {
-        var files =
-                new ArrayList<>(
-                        List.of(ca.certificate(LabCa.SELF), ca.revocations()));
-        subjects()
-                .forEach(it -> files.addAll(List.of(ca.key(it), ca.certificate(it))));
+        var files = new ArrayList<>(List.of(ca.certificate(LabCa.SELF), ca.revocations()));
+        subjects().forEach(it -> files.addAll(List.of(ca.key(it), ca.certificate(it))));
         var shell = driver.shell(node);
         shell.expect(ShellCommand.of("/bin/sh", "-c", CREATE_FOLDER, folder().toString()));
         files.forEach(it -> shell.write(pathOnNode(it), LabCa.text(it)));
         shell.expect(ShellCommand.of("/bin/sh", "-c", RESTRICT_KEYS, folder().toString()));
     }
 
-    /**
- * Validates the copies on the node.
- */
+    /** Validates the copies on the node. */
     public List<CertStatus> inspect() {
         return subjects().stream()
                 .map(it -> CertStatus.of(ca, it, Optional.of(address()), () -> readFromNode(it)))

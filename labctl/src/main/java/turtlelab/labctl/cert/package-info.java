@@ -1,6 +1,4 @@
-/**
- * A lab's CA, its certificates, and their distribution to the nodes.
- */
+/** A lab's CA, its certificates, and their distribution to the nodes. */
 @NullMarked
 package turtlelab.labctl.cert;
 

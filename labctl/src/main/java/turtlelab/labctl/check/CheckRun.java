@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
+import turtlelab.checker.workload.HistoryRecorder;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.Deadline;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.base.Clock;
-import turtlelab.join.base.Deadline;
-import turtlelab.judge.load.HistoryRecorder;
+import turtlelab.labctl.fault.schedule.FaultListener;
+import turtlelab.labctl.fault.schedule.FaultScript;
+import turtlelab.labctl.fault.schedule.ScriptRunner;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.script.FaultListener;
-import turtlelab.labctl.script.ScriptRunner;
-import turtlelab.labctl.script.FaultScript;
 
 /**
  * The main loop of a recording: it runs the fault script, records the faults and reports progress.
@@ -35,18 +35,15 @@ public final class CheckRun {
         nextReport = Deadline.in(REPORT_INTERVAL, time);
     }
 
-    /**
- * Runs a script, and continues after healing for long enough to see whether writes resume.
- */
-    public void runScript(LiveLab lab, FaultScript script, Options options) throws InterruptedException {
+    /** Runs a script, and continues after healing for long enough to see whether writes resume. */
+    public void runScript(LiveLab lab, FaultScript script, Options options)
+            throws InterruptedException {
         var end = Deadline.in(options.length().orElse(ScriptRunner.UNLIMITED), time);
         try (var _ = new FaultListener(lab, this::recordFault)) {
             if (!script.steps().isEmpty()) {
                 try {
                     new ScriptRunner(lab, this::poll).run(script, options.force(), end);
-                } catch (
-                        LabException
-                                e) { // the history so far is still worth checking
+                } catch (LabException e) { // the history so far is still worth checking
                     output.accept("The script was aborted: " + e.getMessage());
                     recorder.aborted(String.valueOf(e.getMessage()));
                     return;
@@ -60,10 +57,11 @@ public final class CheckRun {
     }
 
     /**
- * The options for running a script.
- * @param length empty to run it to its end
- * @param force whether its faults may cause quorum loss
- */
+     * The options for running a script.
+     *
+     * @param length empty to run it to its end
+     * @param force whether its faults may cause quorum loss
+     */
     public record Options(Optional<Duration> length, Duration recovery, boolean force) {}
 
     public void continueFor(Duration length) throws InterruptedException {

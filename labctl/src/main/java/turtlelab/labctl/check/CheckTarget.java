@@ -9,17 +9,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
-import turtlelab.join.tls.Tls;
-import turtlelab.judge.member.GrpcCheckClient;
-import turtlelab.judge.member.CheckClient;
-import turtlelab.judge.member.Anomaly;
+import turtlelab.checker.client.Anomaly;
+import turtlelab.checker.client.CheckClient;
+import turtlelab.checker.client.GrpcCheckClient;
+import turtlelab.common.tls.Tls;
 import turtlelab.labctl.cert.CertSubject;
-import turtlelab.labctl.fault.kind.InvalidFaultException;
+import turtlelab.labctl.fault.model.InvalidFaultException;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
  * The cluster to check.
+ *
  * @param urls the members' URLs by display name
  * @param lab the lab whose faults are injected and recorded; empty for an external cluster
  */
@@ -69,8 +70,9 @@ public record CheckTarget(
     }
 
     /**
- * The recovery time limit: two election timeouts. It is longer without pre-vote (off by default in etcd 3.4), since a returning member then deposes the leader, possibly several times.
- */
+     * The recovery time limit: two election timeouts. It is longer without pre-vote (off by default
+     * in etcd 3.4), since a returning member then deposes the leader, possibly several times.
+     */
     public Duration recovery() {
         boolean preVotes =
                 lab.filter(it -> it.lab().engine() == Engine.TURTLED).isPresent()
@@ -83,9 +85,7 @@ public record CheckTarget(
         return Duration.ofMillis(election * (preVotes ? 2 : 8));
     }
 
-    /**
- * The value of a setting on each node of the lab.
- */
+    /** The value of a setting on each node of the lab. */
     private Stream<String> setting(String name, String fallback) {
         return lab.stream()
                 .map(LiveLab::lab)
@@ -94,14 +94,14 @@ public record CheckTarget(
                 .map(it -> it.getOrDefault(name, fallback));
     }
 
-    /**
- * Creates clients for this key prefix; an anomaly is injected into the first.
- */
+    /** Creates clients for this key prefix; an anomaly is injected into the first. */
     public List<CheckClient> connect(String prefix, Optional<Anomaly> sin) {
         var timeout =
-                lab.map(it -> it.driver().requestTimeout().dividedBy(2)).orElse(Duration.ofSeconds(1));
+                lab.map(it -> it.driver().requestTimeout().dividedBy(2))
+                        .orElse(Duration.ofSeconds(1));
         var members = new ArrayList<CheckClient>();
-        urls.forEach((name, url) -> members.add(new GrpcCheckClient(name, url, tls, prefix, timeout)));
+        urls.forEach(
+                (name, url) -> members.add(new GrpcCheckClient(name, url, tls, prefix, timeout)));
         sin.ifPresent(it -> members.set(0, it.injectInto(members.getFirst())));
         return members;
     }

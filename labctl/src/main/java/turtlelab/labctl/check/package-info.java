@@ -1,6 +1,4 @@
-/**
- * Runs workloads and faults against a lab or any cluster, for the consistency checker.
- */
+/** Runs workloads and faults against a lab or any cluster, for the consistency checker. */
 @NullMarked
 package turtlelab.labctl.check;
 

@@ -7,7 +7,8 @@ import java.util.Set;
 import picocli.CommandLine;
 
 /**
- * A preprocessor that allows lab options before the command: {@code labctl --lab FILE status} becomes {@code labctl status --lab FILE}. It also maps {@code --version} to its command.
+ * A preprocessor that allows lab options before the command: {@code labctl --lab FILE status}
+ * becomes {@code labctl status --lab FILE}. It also maps {@code --version} to its command.
  */
 final class ArgumentReorderer {
 
@@ -17,9 +18,10 @@ final class ArgumentReorderer {
     private ArgumentReorderer() {}
 
     /**
- * The arguments in the order that the commands expect.
- * @param labctl the root command
- */
+     * The arguments in the order that the commands expect.
+     *
+     * @param labctl the root command
+     */
     static String[] reorder(CommandLine labctl, String... given) {
         if (given.length == 1 && VERSION.contains(given[0])) {
             return new String[] {VersionCommand.NAME};
@@ -45,9 +47,7 @@ final class ArgumentReorderer {
         return options;
     }
 
-    /**
- * The number of arguments that name the command: two for {@code dns-cluster create}.
- */
+    /** The number of arguments that name the command: two for {@code dns-cluster create}. */
     private static int commandLength(CommandLine labctl, List<String> args) {
         var known = labctl.getSubcommands();
         int length = 0;

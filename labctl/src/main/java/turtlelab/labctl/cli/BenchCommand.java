@@ -11,10 +11,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.bench.WarmBench;
 import turtlelab.labctl.bench.ColdBench;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.OptionValues;
+import turtlelab.labctl.bench.WarmBench;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lab.Engine;
 
 /** {@code labctl bench}. */
@@ -22,7 +22,10 @@ import turtlelab.labctl.lab.Engine;
         name = "bench",
         header = "Benchmark engines side by side in temporary labs.",
         description =
-                "Starts three nodes of each engine in a temporary folder on unused loopback addresses, runs the same clients against them in turn, kills leaders, restarts, prints medians and ratios, and removes everything. Your lab is not touched, but stop it for accurate results.",
+                "Starts three nodes of each engine in a temporary folder on unused loopback"
+                    + " addresses, runs the same clients against them in turn, kills leaders,"
+                    + " restarts, prints medians and ratios, and removes everything. Your lab is"
+                    + " not touched, but stop it for accurate results.",
         footer = {
             "%nExamples:",
             "  labctl bench",
@@ -35,9 +38,7 @@ final class BenchCommand implements Callable<Integer> {
 
     private static final int MAX_BUSY = 64;
 
-    /**
- * A strong reference: an unreferenced logger loses its level.
- */
+    /** A strong reference: an unreferenced logger loses its level. */
     private static final Logger GRPC = Logger.getLogger("io.grpc");
 
     @Option(
@@ -52,7 +53,8 @@ final class BenchCommand implements Callable<Integer> {
             names = "--only",
             paramLabel = "TEXT",
             description =
-                    "Run only benchmarks whose name contains this text, such as put, 'range, 64', failover or restart. May be repeated.")
+                    "Run only benchmarks whose name contains this text, such as put, 'range, 64',"
+                            + " failover or restart. May be repeated.")
     private List<String> only = List.of();
 
     @Option(
@@ -80,7 +82,8 @@ final class BenchCommand implements Callable<Integer> {
             names = "--watches",
             paramLabel = "N",
             defaultValue = "0",
-            description = "Measure the leader's memory with this many idle watches, such as 100000.")
+            description =
+                    "Measure the leader's memory with this many idle watches, such as 100000.")
     private int watches;
 
     @Option(
@@ -118,12 +121,15 @@ final class BenchCommand implements Callable<Integer> {
         var session = labctl.session();
         var length = Duration.ofSeconds(seconds);
         var plan =
-                new WarmBench.Plan(engines, only, rounds, length, keys(fill), watches, heap, busy, tls);
+                new WarmBench.Plan(
+                        engines, only, rounds, length, keys(fill), watches, heap, busy, tls);
         check(plan);
         session.requireFullSpeed();
         try (var progress = session.terminal().progress(session.streams())) {
             var results =
-                    cold ? new ColdBench(plan, progress).run() : new WarmBench(plan, progress).run();
+                    cold
+                            ? new ColdBench(plan, progress).run()
+                            : new WarmBench(plan, progress).run();
             var out = session.streams().out();
             if (json) {
                 out.println(results.json());
@@ -140,7 +146,8 @@ final class BenchCommand implements Callable<Integer> {
             throw OptionValues.invalid("--busy %d: use 0 to %d".formatted(busy, MAX_BUSY));
         }
         if (cold && (plan.fill() > 0 || watches > 0)) {
-            throw OptionValues.invalid("--cold measures empty clusters: leave --fill and --watches out");
+            throw OptionValues.invalid(
+                    "--cold measures empty clusters: leave --fill and --watches out");
         }
     }
 

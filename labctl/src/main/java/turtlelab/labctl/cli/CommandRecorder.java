@@ -6,25 +6,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
-import turtlelab.labctl.cli.open.CliSession;
+import turtlelab.labctl.cli.support.CliSession;
 import turtlelab.labctl.fault.FaultStore;
+import turtlelab.labctl.lab.CommandLog;
 import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.commands.CommandLog;
 import turtlelab.labctl.lesson.CommandCapture;
 
-/**
- * A wrapper that runs a command, and records it if a lesson or an incident needs that.
- */
+/** A wrapper that runs a command, and records it if a lesson or an incident needs that. */
 final class CommandRecorder {
     private static final String SECRET = "--(user|password|new-user-password|key)|-u";
 
     private CommandRecorder() {}
 
     static int run(CliSession session, List<String> args, ToIntFunction<CliSession> command) {
-        var folder = LabFolder.beside(labFileArgument(args).orElseGet(session::labFile), session.seat());
+        var folder =
+                LabFolder.beside(labFileArgument(args).orElseGet(session::labFile), session.seat());
         if (args.isEmpty() || !CommandLog.hasReaders(folder)) {
             return command.applyAsInt(session);
         }
@@ -39,7 +38,10 @@ final class CommandRecorder {
     }
 
     private static int runCaptured(
-            CliSession session, LabFolder folder, List<String> args, ToIntFunction<CliSession> command) {
+            CliSession session,
+            LabFolder folder,
+            List<String> args,
+            ToIntFunction<CliSession> command) {
         var capture = new CommandCapture(folder, redact(args), session.environment());
         int exit =
                 command.applyAsInt(
@@ -66,9 +68,7 @@ final class CommandRecorder {
                 .map(it -> Files.isDirectory(it) ? it.resolve(LabFile.NAME) : it);
     }
 
-    /**
- * The arguments with passwords redacted.
- */
+    /** The arguments with passwords redacted. */
     static List<String> redact(List<String> args) {
         var redacted = new ArrayList<String>();
         for (int i = 0; i < args.size(); i++) {

@@ -8,9 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * A source of suggestions for mistyped commands, and for command names from other tools.
- */
+/** A source of suggestions for mistyped commands, and for command names from other tools. */
 final class CommandSuggestions {
 
     private static final Map<String, String> SYNONYMS =
@@ -33,9 +31,7 @@ final class CommandSuggestions {
 
     private CommandSuggestions() {}
 
-    /**
- * The command to suggest for an unknown one; empty if none is close.
- */
+    /** The command to suggest for an unknown one; empty if none is close. */
     static Optional<String> nearest(String word, Collection<String> commands) {
         return SYNONYMS.entrySet().stream()
                 .filter(it -> List.of(it.getKey().split(" ", -1)).contains(word))

@@ -10,22 +10,23 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import turtlelab.ctl.setting.CtlContext;
-import turtlelab.join.cluster.ClientCredentials;
-import turtlelab.join.motion.ClockSpeed;
-import turtlelab.join.tls.TlsFiles;
+import turtlelab.common.client.ClientCredentials;
+import turtlelab.common.labclock.ClockSpeed;
+import turtlelab.common.tls.TlsFiles;
+import turtlelab.etcdctl.context.CtlContext;
 import turtlelab.labctl.cert.CertSubject;
-import turtlelab.labctl.cli.join.QuorumAddGuard;
-import turtlelab.labctl.cli.open.OptionValues;
-import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.CliSession;
+import turtlelab.labctl.cli.membership.QuorumAddGuard;
+import turtlelab.labctl.cli.support.CliSession;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.lab.FaultDaemonProcess;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.FaultDaemonProcess;
 import turtlelab.labctl.lab.Ports;
 
 /**
- * The help entry and defaults of {@code labctl ctl}; {@link Labctl} passes its arguments on unparsed. Without explicit endpoints it connects to the current lab.
+ * The help entry and defaults of {@code labctl ctl}; {@link Labctl} passes its arguments on
+ * unparsed. Without explicit endpoints it connects to the current lab.
  */
 @Command(
         name = CtlCommand.NAME,
@@ -35,7 +36,9 @@ import turtlelab.labctl.lab.Ports;
             "In a TLS lab it presents root's certificate, unless another is given.",
             "A seat overrides ETCDCTL_ENDPOINTS.",
             "Timeouts are longer while `labctl time` slows the lab.",
-            "`member add` consults the quorum guard first, since a new voter counts before it runs: it exits with 2 (1 for the v2 command) if the new member could cause quorum loss. --force adds it anyway, as bin/etcdctl always does."
+            "`member add` consults the quorum guard first, since a new voter counts before it runs:"
+                    + " it exits with 2 (1 for the v2 command) if the new member could cause quorum"
+                    + " loss. --force adds it anyway, as bin/etcdctl always does."
         },
         footer = {
             "%nExamples:",
@@ -54,9 +57,7 @@ final class CtlCommand {
     private static final String ENDPOINT_FLAG =
             "(--?(endpoints?|peers|discovery-srv)|-C|-D|-d)(=.*)?|-[dDC].+";
 
-    /**
- * In lab time; longer than a node's own request timeout.
- */
+    /** In lab time; longer than a node's own request timeout. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** An emulated node takes seconds for the first request of each kind. */
@@ -68,9 +69,7 @@ final class CtlCommand {
 
     private CtlCommand() {}
 
-    /**
- * The environment, with the lab's endpoints if there is a lab and no others are given.
- */
+    /** The environment, with the lab's endpoints if there is a lab and no others are given. */
     static Map<String, String> environment(CliSession session, List<String> args) {
         var env = new HashMap<>(session.environment());
         if (session.seat().isPresent()) {
@@ -87,9 +86,7 @@ final class CtlCommand {
         return env;
     }
 
-    /**
- * Adds the quorum guard and, if the target is a TLS lab, root's client certificate.
- */
+    /** Adds the quorum guard and, if the target is a TLS lab, root's client certificate. */
     static CtlContext inLab(CtlContext ctlContext, CliSession session, List<String> args) {
         Supplier<Optional<LiveLab>> target =
                 () -> LabOptions.findIn(session).filter(lab -> isTarget(lab, ctlContext, args));
@@ -107,7 +104,12 @@ final class CtlCommand {
         }
         return adjusted.with(files.orElse(TlsFiles.NONE))
                 .routedBy(url -> target.get().map(lab -> lab.route(url)).orElse(url))
-                .guardedBy(new QuorumAddGuard(() -> target.get().map(LiveLab::credentials).orElse(ClientCredentials.NONE)));
+                .guardedBy(
+                        new QuorumAddGuard(
+                                () ->
+                                        target.get()
+                                                .map(LiveLab::credentials)
+                                                .orElse(ClientCredentials.NONE)));
     }
 
     private static boolean isTarget(LiveLab lab, CtlContext ctlContext, List<String> args) {
@@ -134,9 +136,7 @@ final class CtlCommand {
         return LabFolder.beside(session.labFile(), session.seat());
     }
 
-    /**
- * Arguments after {@code --} belong to another program.
- */
+    /** Arguments after {@code --} belong to another program. */
     private static Stream<String> flags(List<String> args) {
         return args.stream().takeWhile(it -> !it.equals("--"));
     }

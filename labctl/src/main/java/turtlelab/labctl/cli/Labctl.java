@@ -8,32 +8,30 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
-import turtlelab.ctl.EtcdctlMain;
-import turtlelab.ctl.setting.MemberAddGuard;
-import turtlelab.ctl.setting.CtlContext;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.StdStreams;
+import turtlelab.common.discovery.dns.NameServerOverride;
+import turtlelab.common.tls.TlsFiles;
 import turtlelab.drivers.Drivers;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.base.Clock;
-import turtlelab.join.base.StdStreams;
-import turtlelab.join.srv.NameServerOverride;
-import turtlelab.join.tls.TlsFiles;
-import turtlelab.labctl.cli.open.CommandInvoker;
-import turtlelab.labctl.cli.open.ClientVariables;
-import turtlelab.labctl.cli.open.ErrorPrinter;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.CliSession;
+import turtlelab.etcdctl.EtcdctlMain;
+import turtlelab.etcdctl.context.CtlContext;
+import turtlelab.etcdctl.context.MemberAddGuard;
 import turtlelab.labctl.cli.room.RoomAgent;
+import turtlelab.labctl.cli.support.CliSession;
+import turtlelab.labctl.cli.support.ClientVariables;
+import turtlelab.labctl.cli.support.CommandInvoker;
+import turtlelab.labctl.cli.support.ErrorPrinter;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
-import turtlelab.labctl.lab.roster.LabRegistry;
+import turtlelab.labctl.lab.registry.LabRegistry;
+import turtlelab.labctl.render.PrintStreamWriter;
 import turtlelab.labctl.render.ProgramName;
 import turtlelab.labctl.render.Terminal;
-import turtlelab.labctl.render.PrintStreamWriter;
 
-/**
- * The entry point of labctl. When launched as etcdctl it delegates to {@link EtcdctlMain}.
- */
+/** The entry point of labctl. When launched as etcdctl it delegates to {@link EtcdctlMain}. */
 @Command(
         name = "labctl",
         header = {
@@ -54,9 +52,7 @@ public final class Labctl implements CliSession.Source, CommandInvoker {
 
     private final CliSession session;
 
-    /**
- * Whether the user invoked this command directly, not through another command.
- */
+    /** Whether the user invoked this command directly, not through another command. */
     private final boolean isTopLevel;
 
     public Labctl(CliSession session) {
@@ -80,9 +76,7 @@ public final class Labctl implements CliSession.Source, CommandInvoker {
         return String.join(" ", args).matches("(?s)(--seat[= ]\\S+ )?ctl( .*)?");
     }
 
-    /**
- * Resolves names through the lab's DNS server, if the environment specifies one.
- */
+    /** Resolves names through the lab's DNS server, if the environment specifies one. */
     private static void useOwnNameServer(String hostPort) {
         try {
             if (!hostPort.isEmpty()) {
@@ -95,9 +89,10 @@ public final class Labctl implements CliSession.Source, CommandInvoker {
     }
 
     /**
- * Makes all further output name labctl as it was invoked.
- * @param hasData whether stdout carries user data, which must not be rewritten
- */
+     * Makes all further output name labctl as it was invoked.
+     *
+     * @param hasData whether stdout carries user data, which must not be rewritten
+     */
     private static void useInvokedName(boolean hasData) {
         var name = invokedName();
         System.setErr(name.wrap(System.err));
@@ -107,16 +102,15 @@ public final class Labctl implements CliSession.Source, CommandInvoker {
     }
 
     private static ProgramName invokedName() {
-        return ProgramName.of(System.getProperty("labctl.called", "labctl"), LabctlCommands.names());
+        return ProgramName.of(
+                System.getProperty("labctl.called", "labctl"), LabctlCommands.names());
     }
 
     private static boolean isEtcdctl() {
         return "etcdctl".equals(System.getProperty("labctl.personality"));
     }
 
-    /**
- * A session with this process's streams and this machine's programs.
- */
+    /** A session with this process's streams and this machine's programs. */
     public static CliSession session(Map<String, String> environment, Path folder) {
         var streams = StdStreams.ofProcess();
         return new CliSession(
@@ -184,13 +178,10 @@ public final class Labctl implements CliSession.Source, CommandInvoker {
 
     private int ctl(List<String> args) {
         var environment = CtlCommand.environment(session, args);
-        return EtcdctlMain.runGuarded(
-                args, CtlCommand.inLab(setting(environment), session, args));
+        return EtcdctlMain.runGuarded(args, CtlCommand.inLab(setting(environment), session, args));
     }
 
-    /**
- * Updates the lab registry after any command, since even a failed one may change its lab.
- */
+    /** Updates the lab registry after any command, since even a failed one may change its lab. */
     private int runAndRegister(CommandLine.ParseResult parsed) {
         try {
             return new CommandLine.RunLast().execute(parsed);
@@ -198,7 +189,8 @@ public final class Labctl implements CliSession.Source, CommandInvoker {
             for (var mixin : parsed.asCommandLineList().getLast().getMixins().values()) {
                 if (mixin instanceof LabOptions lab) {
                     lab.updateRegistry();
-                    RoomAgent.afterCommand(parsed.subcommand().commandSpec().name(), isTopLevel, lab);
+                    RoomAgent.afterCommand(
+                            parsed.subcommand().commandSpec().name(), isTopLevel, lab);
                 }
             }
         }
@@ -230,7 +222,8 @@ public final class Labctl implements CliSession.Source, CommandInvoker {
                                 : CommandLine.Help.Ansi.OFF));
         line.getSubcommands().computeIfPresent("exec", (_, exec) -> exec.setStopAtPositional(true));
         line.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
-        line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, LabctlCommands::listByTask);
+        line.getHelpSectionMap()
+                .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, LabctlCommands::listByTask);
         addSharedOptions(line);
         session.seat().map(SeatArguments::defaults).ifPresent(line::setDefaultValueProvider);
         line.setExecutionStrategy(this::runAndRegister);

@@ -21,31 +21,29 @@ import turtlelab.labctl.cli.incident.IncidentCommand;
 import turtlelab.labctl.cli.install.CompletionCommand;
 import turtlelab.labctl.cli.install.InstallCommand;
 import turtlelab.labctl.cli.install.UninstallCommand;
-import turtlelab.labctl.cli.join.JoinCommand;
-import turtlelab.labctl.cli.join.QuorumCommand;
-import turtlelab.labctl.cli.join.WhatIfCommand;
 import turtlelab.labctl.cli.lesson.LessonCommand;
+import turtlelab.labctl.cli.lifecycle.AddCommand;
+import turtlelab.labctl.cli.lifecycle.ConfigCommand;
+import turtlelab.labctl.cli.lifecycle.DoctorCommand;
+import turtlelab.labctl.cli.lifecycle.DownCommand;
+import turtlelab.labctl.cli.lifecycle.ExecCommand;
+import turtlelab.labctl.cli.lifecycle.InitCommand;
+import turtlelab.labctl.cli.lifecycle.LabsCommand;
+import turtlelab.labctl.cli.lifecycle.LogsCommand;
+import turtlelab.labctl.cli.lifecycle.ReplaceCommand;
+import turtlelab.labctl.cli.lifecycle.RestartCommand;
+import turtlelab.labctl.cli.lifecycle.StartCommand;
+import turtlelab.labctl.cli.lifecycle.StatusCommand;
+import turtlelab.labctl.cli.lifecycle.StopCommand;
+import turtlelab.labctl.cli.lifecycle.UpCommand;
+import turtlelab.labctl.cli.membership.JoinCommand;
+import turtlelab.labctl.cli.membership.QuorumCommand;
+import turtlelab.labctl.cli.membership.WhatIfCommand;
 import turtlelab.labctl.cli.room.RoomCommand;
 import turtlelab.labctl.cli.time.TimeCommand;
-import turtlelab.labctl.cli.verb.AddCommand;
-import turtlelab.labctl.cli.verb.ConfigCommand;
-import turtlelab.labctl.cli.verb.DoctorCommand;
-import turtlelab.labctl.cli.verb.DownCommand;
-import turtlelab.labctl.cli.verb.ExecCommand;
-import turtlelab.labctl.cli.verb.InitCommand;
-import turtlelab.labctl.cli.verb.LabsCommand;
-import turtlelab.labctl.cli.verb.LogsCommand;
-import turtlelab.labctl.cli.verb.ReplaceCommand;
-import turtlelab.labctl.cli.verb.RestartCommand;
-import turtlelab.labctl.cli.verb.StartCommand;
-import turtlelab.labctl.cli.verb.StatusCommand;
-import turtlelab.labctl.cli.verb.StopCommand;
-import turtlelab.labctl.cli.verb.UpCommand;
 import turtlelab.labctl.cli.view.ViewCommand;
 
-/**
- * The list of labctl's top-level commands.
- */
+/** The list of labctl's top-level commands. */
 final class LabctlCommands {
 
     /** In the order of the help. */
@@ -142,18 +140,19 @@ final class LabctlCommands {
     }
 
     /**
- * The commands that a command line needs: usually only the one that it runs or asks help for. Loading the options of all takes longer than running most commands.
- */
+     * The commands that a command line needs: usually only the one that it runs or asks help for.
+     * Loading the options of all takes longer than running most commands.
+     */
     static List<Class<?>> neededBy(String... args) {
         if (args.length == 2 && args[0].equals(name(HelpCommand.class))) {
-            return standalone(args[1]).map(it -> List.<Class<?>>of(it, HelpCommand.class)).orElse(ALL);
+            return standalone(args[1])
+                    .map(it -> List.<Class<?>>of(it, HelpCommand.class))
+                    .orElse(ALL);
         }
         return args.length == 0 ? ALL : standalone(args[0]).map(List::<Class<?>>of).orElse(ALL);
     }
 
-    /**
- * The command of this name, if it works without loading the others.
- */
+    /** The command of this name, if it works without loading the others. */
     private static Optional<Class<?>> standalone(String name) {
         return ALL.stream()
                 .filter(command -> name(command).equals(name) && !NEED_ALL.contains(command))

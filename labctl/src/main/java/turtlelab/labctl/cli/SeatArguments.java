@@ -6,20 +6,22 @@ import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.IDefaultValueProvider;
 import picocli.CommandLine.Model.OptionSpec;
-import turtlelab.labctl.cli.open.OptionValues;
-import turtlelab.labctl.cli.open.CliSession;
+import turtlelab.labctl.cli.support.CliSession;
+import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lab.Seat;
 
 /**
- * A command line with {@code --seat} extracted. The seat is parsed first, since it changes the defaults of other options and also applies to {@code labctl ctl}.
+ * A command line with {@code --seat} extracted. The seat is parsed first, since it changes the
+ * defaults of other options and also applies to {@code labctl ctl}.
  */
 record SeatArguments(CliSession session, List<String> args) {
     private static final String FLAG = "--seat";
 
     /**
- * Takes the seat from the arguments, or else from the environment.
- * @throws LabException if the seat is invalid
- */
+     * Takes the seat from the arguments, or else from the environment.
+     *
+     * @throws LabException if the seat is invalid
+     */
     static SeatArguments of(CliSession session, List<String> given) {
         var args = new ArrayList<>(given);
         for (int i = 0; i < ownCount(given); i++) {
@@ -38,8 +40,9 @@ record SeatArguments(CliSession session, List<String> args) {
     }
 
     /**
- * The number of labctl's own arguments, excluding those after {@code --} or of a command to run.
- */
+     * The number of labctl's own arguments, excluding those after {@code --} or of a command to
+     * run.
+     */
     private static int ownCount(List<String> args) {
         int positional = 0;
         boolean isExec = false;
@@ -57,7 +60,8 @@ record SeatArguments(CliSession session, List<String> args) {
         return args.size();
     }
 
-    private static SeatArguments at(CliSession session, String where, String text, List<String> args) {
+    private static SeatArguments at(
+            CliSession session, String where, String text, List<String> args) {
         var seat =
                 Seat.parse(text)
                         .orElseThrow(
@@ -68,9 +72,7 @@ record SeatArguments(CliSession session, List<String> args) {
         return new SeatArguments(session.on(seat), args);
     }
 
-    /**
- * The option for help and completion. Only a repeated {@code --seat} reaches it.
- */
+    /** The option for help and completion. Only a repeated {@code --seat} reaches it. */
     static OptionSpec option() {
         return OptionSpec.builder(FLAG)
                 .paramLabel("N")

@@ -3,16 +3,14 @@ package turtlelab.labctl.cli;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import turtlelab.ctl.setting.SnapshotRunner;
-import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.LocalShell;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.etcdctl.context.SnapshotRunner;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.ProgramLocator;
 
-/**
- * An adapter that runs snapshot commands through this machine's turtled.
- */
+/** An adapter that runs snapshot commands through this machine's turtled. */
 record TurtledSnapshots(ProgramLocator programLocator) implements SnapshotRunner {
 
     private static final Duration TIMEOUT = Duration.ofHours(1);
@@ -20,7 +18,8 @@ record TurtledSnapshots(ProgramLocator programLocator) implements SnapshotRunner
     @Override
     public Result run(List<String> args) {
         try {
-            var command = new ArrayList<>(List.of(programLocator.daemon(Engine.TURTLED).toString()));
+            var command =
+                    new ArrayList<>(List.of(programLocator.daemon(Engine.TURTLED).toString()));
             command.add("snapshot");
             command.addAll(args);
             var output = new LocalShell(TIMEOUT).run(ShellCommand.of(command));

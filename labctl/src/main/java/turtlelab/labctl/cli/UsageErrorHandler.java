@@ -11,14 +11,10 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/**
- * A formatter of command-line usage errors that suggests the correct usage.
- */
+/** A formatter of command-line usage errors that suggests the correct usage. */
 record UsageErrorHandler(ParameterException failure) {
 
-    /**
- * The command name, the error, and a pointer to the help.
- */
+    /** The command name, the error, and a pointer to the help. */
     List<String> lines() {
         var command = failure.getCommandLine().getCommandSpec();
         var name = command.qualifiedName();
@@ -55,7 +51,8 @@ record UsageErrorHandler(ParameterException failure) {
         }
         var suggestion = CommandSuggestions.nearest(token, command.subcommands().keySet());
         return "there is no command '%s'".formatted(token)
-                + suggestion.map(it -> "; did you mean `" + command.qualifiedName() + " " + it + "`?")
+                + suggestion
+                        .map(it -> "; did you mean `" + command.qualifiedName() + " " + it + "`?")
                         .orElse("");
     }
 
@@ -69,15 +66,16 @@ record UsageErrorHandler(ParameterException failure) {
                 .formatted(token, suggestion.map("; did you mean %s?"::formatted).orElse(""));
     }
 
-    /**
- * Whether an option was given without its value.
- */
+    /** Whether an option was given without its value. */
     private boolean isValueMissing() {
         return message().contains("parameter for option");
     }
 
     private static String missing(CommandSpec command, MissingParameterException e) {
-        var names = e.getMissing().stream().map(UsageErrorHandler::token).collect(Collectors.joining(", "));
+        var names =
+                e.getMissing().stream()
+                        .map(UsageErrorHandler::token)
+                        .collect(Collectors.joining(", "));
         return names
                 + (e.getMissing().size() == 1 ? " is missing" : " are missing")
                 + example(command).map(", as in `%s`"::formatted).orElse("");
@@ -89,9 +87,7 @@ record UsageErrorHandler(ParameterException failure) {
                 : argument.paramLabel();
     }
 
-    /**
- * The first example of the help, without its explanation.
- */
+    /** The first example of the help, without its explanation. */
     private static Optional<String> example(CommandSpec command) {
         return Stream.of(command.usageMessage().footer())
                 .filter(line -> line.startsWith("  labctl "))

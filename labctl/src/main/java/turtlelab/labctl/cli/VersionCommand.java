@@ -2,7 +2,7 @@ package turtlelab.labctl.cli;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import turtlelab.labctl.cli.open.SessionMixin;
+import turtlelab.labctl.cli.support.SessionMixin;
 
 /** {@code labctl version}. */
 @Command(
@@ -13,9 +13,7 @@ final class VersionCommand implements Runnable {
 
     static final String NAME = "version";
 
-    /**
- * The version when not running from a jar.
- */
+    /** The version when not running from a jar. */
     private static final String UNPACKED = "development";
 
     @Mixin private final SessionMixin run = new SessionMixin();

@@ -1,6 +1,4 @@
-/**
- * The labctl command line: entry point, commands and exit codes.
- */
+/** The labctl command line: entry point, commands and exit codes. */
 @NullMarked
 package turtlelab.labctl.cli;
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import turtlelab.join.base.Json;
+import turtlelab.common.base.Json;
 
 /** A watch on all keys of one node, through the v3 JSON gateway. */
 public final class AllKeysWatch implements AutoCloseable {
@@ -22,9 +22,7 @@ public final class AllKeysWatch implements AutoCloseable {
     /** One change; the value is empty when the key was deleted. */
     public record Change(long revision, String key, Optional<String> value, boolean leased) {}
 
-    /**
- * Thrown when the node rejects or cancels the watch.
- */
+    /** Thrown when the node rejects or cancels the watch. */
     public static final class CanceledException extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -34,9 +32,7 @@ public final class AllKeysWatch implements AutoCloseable {
             this.compacted = compacted;
         }
 
-        /**
- * The compaction revision, if compaction is the cause; otherwise 0.
- */
+        /** The compaction revision, if compaction is the cause; otherwise 0. */
         public long compacted() {
             return compacted;
         }
@@ -49,9 +45,7 @@ public final class AllKeysWatch implements AutoCloseable {
         lines = new BufferedReader(new InputStreamReader(body, UTF_8));
     }
 
-    /**
- * Blocks until the next watch response, which may have no events, or an interrupt.
- */
+    /** Blocks until the next watch response, which may have no events, or an interrupt. */
     public List<Change> next() throws IOException {
         var result = Json.read(Objects.requireNonNullElse(lines.readLine(), "")).path("result");
         if (result.isMissingNode() || result.path("canceled").asBoolean()) {

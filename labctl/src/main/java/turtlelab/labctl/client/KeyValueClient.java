@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A client that puts and gets text on one node through the v3 JSON gateway. A put that returns {@link NodeResult.Failure} may still have been applied, or may be applied later.
+ * A client that puts and gets text on one node through the v3 JSON gateway. A put that returns
+ * {@link NodeResult.Failure} may still have been applied, or may be applied later.
  */
 public final class KeyValueClient {
 
@@ -19,21 +20,15 @@ public final class KeyValueClient {
         this.node = node;
     }
 
-    /**
- * The consistency level of a read.
- */
+    /** The consistency level of a read. */
     public enum Consistency {
         /** Everything acknowledged before the read. */
         LINEARIZABLE,
-        /**
- * Whatever the node has applied, however stale.
- */
+        /** Whatever the node has applied, however stale. */
         SERIALIZABLE,
     }
 
-    /**
- * Puts a value, and returns the revision.
- */
+    /** Puts a value, and returns the revision. */
     public NodeResult<Long> put(String key, String value) {
         return node.call(
                 "/v3/kv/put",
@@ -41,9 +36,7 @@ public final class KeyValueClient {
                 response -> response.path("header").path("revision").asLong());
     }
 
-    /**
- * Gets a value; empty if the key does not exist.
- */
+    /** Gets a value; empty if the key does not exist. */
     public NodeResult<Optional<String>> get(String key, Consistency consistency) {
         return node.call(
                 "/v3/kv/range",

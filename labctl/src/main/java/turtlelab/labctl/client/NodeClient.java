@@ -18,13 +18,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.StreamSupport;
-import turtlelab.ctl.client.V2MemberInfo;
-import turtlelab.join.base.IoErrors;
-import turtlelab.join.tls.Tls;
-import turtlelab.join.tls.TlsErrors;
+import turtlelab.common.base.IoErrors;
+import turtlelab.common.tls.Tls;
+import turtlelab.common.tls.TlsErrors;
+import turtlelab.etcdctl.client.V2MemberInfo;
 
 /**
- * An HTTP client of one node, with a timeout and no failover. Works with turtled and etcd 3.4. Thread-safe.
+ * An HTTP client of one node, with a timeout and no failover. Works with turtled and etcd 3.4.
+ * Thread-safe.
  */
 public final class NodeClient {
 
@@ -38,17 +39,16 @@ public final class NodeClient {
     private final String login;
 
     /**
- * A client of the node with this client URL.
- * @param http shared by all clients of a program; see {@link #transport}
- * @param timeout the timeout of each request
- */
+     * A client of the node with this client URL.
+     *
+     * @param http shared by all clients of a program; see {@link #transport}
+     * @param timeout the timeout of each request
+     */
     public NodeClient(HttpClient http, String url, Duration timeout) {
         this(http, url, timeout, "");
     }
 
-    /**
- * A client that logs in with {@code USER:PASSWORD} when the node requires a user.
- */
+    /** A client that logs in with {@code USER:PASSWORD} when the node requires a user. */
     public NodeClient(HttpClient http, String url, Duration timeout, String login) {
         this.login = login;
         this.http = http;
@@ -56,16 +56,12 @@ public final class NodeClient {
         this.timeout = timeout;
     }
 
-    /**
- * The shared HTTP client: HTTP/1.1, and never through a proxy.
- */
+    /** The shared HTTP client: HTTP/1.1, and never through a proxy. */
     public static HttpClient transport() {
         return transport(Tls.NONE);
     }
 
-    /**
- * The shared HTTP client, with TLS credentials.
- */
+    /** The shared HTTP client, with TLS credentials. */
     public static HttpClient transport(Tls tls) {
         return HttpClient.newBuilder()
                 .sslContext(tls.context())
@@ -79,24 +75,18 @@ public final class NodeClient {
         return url;
     }
 
-    /**
- * Prometheus text with the named metric; etcd also returns all others.
- */
+    /** Prometheus text with the named metric; etcd also returns all others. */
     public NodeResult<String> metrics(String name) {
         var request = request("/metrics?name%5B%5D=" + name).GET();
         return send(request, response -> new NodeResult.Success<>(response.body()));
     }
 
-    /**
- * The v2 API's response for this key, which begins with a slash.
- */
+    /** The v2 API's response for this key, which begins with a slash. */
     public NodeResult<JsonNode> v2(String key) {
         return send(request("/v2/keys" + key).GET(), expecting(OK, json -> json));
     }
 
-    /**
- * Makes a streaming call to the gateway.
- */
+    /** Makes a streaming call to the gateway. */
     InputStream stream(String path, Map<String, ?> body) throws IOException, InterruptedException {
         var request = post(path, body);
         token().toOptional().ifPresent(token -> request.header("Authorization", token));
@@ -104,15 +94,15 @@ public final class NodeClient {
     }
 
     /**
- * Why the node cannot serve a linearizable read, according to {@code /health}; empty if it can.
- */
+     * Why the node cannot serve a linearizable read, according to {@code /health}; empty if it can.
+     */
     public NodeResult<String> healthError() {
         return healthError("");
     }
 
     /**
- * The health error, ignoring NOSPACE: a full node still serves reads and takes part in Raft.
- */
+     * The health error, ignoring NOSPACE: a full node still serves reads and takes part in Raft.
+     */
     public NodeResult<String> healthErrorIgnoringSpace() {
         return healthError("?exclude=NOSPACE");
     }
@@ -127,12 +117,11 @@ public final class NodeClient {
                                         : "it says it is not healthy: " + response.body().strip()));
     }
 
-    /**
- * Succeeds only if the node can serve a linearizable read.
- */
+    /** Succeeds only if the node can serve a linearizable read. */
     public NodeResult<Boolean> health() {
         return switch (healthError()) {
-            case NodeResult.Success<String>(var error) when error.isEmpty() -> new NodeResult.Success<>(true);
+            case NodeResult.Success<String>(var error) when error.isEmpty() ->
+                    new NodeResult.Success<>(true);
             case NodeResult.Success<String>(var error) -> new NodeResult.Failure<>(error);
             case NodeResult.Failure<String>(var why) -> new NodeResult.Failure<>(why);
         };
@@ -171,9 +160,7 @@ public final class NodeClient {
         return add(peerUrl, false);
     }
 
-    /**
- * Adds a learner, which does not change the quorum.
- */
+    /** Adds a learner, which does not change the quorum. */
     public NodeResult<V2MemberInfo> addLearner(String peerUrl) {
         return add(peerUrl, true);
     }
@@ -185,17 +172,13 @@ public final class NodeClient {
                 json -> v3Member(json.path("member")));
     }
 
-    /**
- * Promotes a learner to voter; rejected until it has caught up.
- */
+    /** Promotes a learner to voter; rejected until it has caught up. */
     public NodeResult<Boolean> promoteMember(String id) {
         var number = decimal(id);
         return call("/v3/cluster/member/promote", Map.of("ID", number), _ -> true);
     }
 
-    /**
- * The members that are learners.
- */
+    /** The members that are learners. */
     public NodeResult<List<V2MemberInfo>> learners() {
         return call(
                 "/v3/cluster/member/list",
@@ -207,16 +190,12 @@ public final class NodeClient {
                                 .toList());
     }
 
-    /**
- * Removes a member permanently.
- */
+    /** Removes a member permanently. */
     public NodeResult<Boolean> removeMember(String id) {
         return call("/v3/cluster/member/remove", Map.of("ID", decimal(id)), _ -> true);
     }
 
-    /**
- * Disarms a member's CORRUPT alarm; ID 0 selects an alarm without a member.
- */
+    /** Disarms a member's CORRUPT alarm; ID 0 selects an alarm without a member. */
     public NodeResult<Boolean> disarmCorrupt(String id) {
         var number = decimal(id);
         return call(
@@ -242,7 +221,8 @@ public final class NodeClient {
     public NodeResult<String> token() {
         var parts = login.split(":", 2);
         return parts.length < 2
-                ? new NodeResult.Failure<>("authentication is on: export ETCDCTL_USER=root:PASSWORD")
+                ? new NodeResult.Failure<>(
+                        "authentication is on: export ETCDCTL_USER=root:PASSWORD")
                 : send(
                         post(
                                 "/v3/auth/authenticate",
@@ -342,9 +322,7 @@ public final class NodeClient {
                 alarms.stream().anyMatch(it -> it.endsWith(" NOSPACE")));
     }
 
-    /**
- * Whether a CORRUPT alarm names the responding node itself.
- */
+    /** Whether a CORRUPT alarm names the responding node itself. */
     private static boolean isCorrupt(JsonNode status) {
         var alarm =
                 "memberID:%s alarm:CORRUPT"

@@ -2,24 +2,16 @@ package turtlelab.labctl.client;
 
 import java.util.Optional;
 
-/**
- * The result of a request to a node: a value, or the reason why there is none.
- */
+/** The result of a request to a node: a value, or the reason why there is none. */
 public sealed interface NodeResult<T> {
 
-    /**
- * A successful response.
- */
+    /** A successful response. */
     record Success<T>(T value) implements NodeResult<T> {}
 
-    /**
- * No response, or an unusable one; the reason is a phrase for the user.
- */
+    /** No response, or an unusable one; the reason is a phrase for the user. */
     record Failure<T>(String reason) implements NodeResult<T> {}
 
-    /**
- * The value, if the request succeeded.
- */
+    /** The value, if the request succeeded. */
     default Optional<T> toOptional() {
         return switch (this) {
             case Success<T>(var value) -> Optional.of(value);

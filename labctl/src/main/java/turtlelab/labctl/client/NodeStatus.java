@@ -2,6 +2,7 @@ package turtlelab.labctl.client;
 
 /**
  * A node's own view of itself, from {@code /v3/maintenance/status}. IDs are unsigned 64-bit.
+ *
  * @param leader the leader's member ID, 0 while it knows none
  * @param commitIndex index of the last log entry that it knows to be committed
  * @param appliedIndex index of the last log entry that its state contains

@@ -1,6 +1,4 @@
-/**
- * Clients of one node's public HTTP API.
- */
+/** Clients of one node's public HTTP API. */
 @NullMarked
 package turtlelab.labctl.client;
 

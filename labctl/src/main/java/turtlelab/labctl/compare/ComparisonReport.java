@@ -4,10 +4,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import turtlelab.join.base.Json;
+import turtlelab.common.base.Json;
 
 /**
  * A report of write availability under several variants, on a common time scale.
+ *
  * @param title a sentence that describes the experiment
  */
 public record ComparisonReport(String title, List<Variant> ways) {
@@ -20,18 +21,21 @@ public record ComparisonReport(String title, List<Variant> ways) {
     }
 
     /**
- * The result of one variant.
- * @param summary a phrase with its measurements
- */
+     * The result of one variant.
+     *
+     * @param summary a phrase with its measurements
+     */
     public record Variant(String name, WriteTimeline writeTimeline, String summary) {}
 
-    /**
- * Renders the timelines one below the other, followed by their summaries.
- */
+    /** Renders the timelines one below the other, followed by their summaries. */
     public List<String> lines(int width) {
         int names = ways.stream().mapToInt(variant -> variant.name().length()).max().orElse(0);
         int cells = Math.max(MIN_CELLS, width - names - GAP.length());
-        int writes = ways.stream().mapToInt(it -> it.writeTimeline().writesPerCell(cells)).max().orElse(1);
+        int writes =
+                ways.stream()
+                        .mapToInt(it -> it.writeTimeline().writesPerCell(cells))
+                        .max()
+                        .orElse(1);
         var lines = new ArrayList<String>();
         lines.add(title);
         lines.add(scale(writes));
@@ -67,23 +71,22 @@ public record ComparisonReport(String title, List<Variant> ways) {
         return "%d %s %s".formatted(number, mark.what(), seconds(mark.at()));
     }
 
-    /**
- * Formats a duration in seconds.
- */
+    /** Formats a duration in seconds. */
     static String seconds(Duration length) {
         return "%.1f s".formatted(length.toMillis() / 1000.0);
     }
 
-    /**
- * Renders the report as JSON, with times in milliseconds.
- */
+    /** Renders the report as JSON, with times in milliseconds. */
     public String json() {
-        return Json.write(new ReportJson(title, ways.stream().map(ComparisonReport::describe).toList()));
+        return Json.write(
+                new ReportJson(title, ways.stream().map(ComparisonReport::describe).toList()));
     }
 
     private static VariantJson describe(Variant variant) {
         var writeTimeline = variant.writeTimeline();
-        var marks = writeTimeline.marks().stream().map(it -> new MarkJson(it.at().toMillis(), it.what()));
+        var marks =
+                writeTimeline.marks().stream()
+                        .map(it -> new MarkJson(it.at().toMillis(), it.what()));
         return new VariantJson(
                 variant.name(),
                 writeTimeline.step().toMillis(),

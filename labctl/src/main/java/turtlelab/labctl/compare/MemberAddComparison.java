@@ -11,24 +11,28 @@ import turtlelab.labctl.lab.action.UpAction;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
- * An experiment that grows one node to two, once by adding a voter and once by adding a learner. Probe writes go to the first node.
+ * An experiment that grows one node to two, once by adding a voter and once by adding a learner.
+ * Probe writes go to the first node.
+ *
  * @param startDelay delay between adding the member and starting its daemon
  */
-public record MemberAddComparison(Engine engine, String heap, Duration startDelay, ProgressReporter progress) {
+public record MemberAddComparison(
+        Engine engine, String heap, Duration startDelay, ProgressReporter progress) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration BEFORE = Duration.ofSeconds(1);
     private static final Duration AFTER = Duration.ofSeconds(1);
 
-    /**
- * Runs both variants in sequence, each in its own lab.
- */
+    /** Runs both variants in sequence, each in its own lab. */
     public ComparisonReport run() throws InterruptedException {
-        var variants = List.of(runVariant("voter at once", false), runVariant("learner first", true));
-        return new ComparisonReport("One node of %s becomes two, in two ways.".formatted(engine), variants);
+        var variants =
+                List.of(runVariant("voter at once", false), runVariant("learner first", true));
+        return new ComparisonReport(
+                "One node of %s becomes two, in two ways.".formatted(engine), variants);
     }
 
-    private ComparisonReport.Variant runVariant(String name, boolean learner) throws InterruptedException {
+    private ComparisonReport.Variant runVariant(String name, boolean learner)
+            throws InterruptedException {
         progress.note("%s: %s".formatted(engine, name));
         try (var temporary = TemporaryLab.open(engine, heap, 1)) {
             var lab = temporary.live();
@@ -60,9 +64,7 @@ public record MemberAddComparison(Engine engine, String heap, Duration startDela
                                 writeTimeline.acknowledged().size());
     }
 
-    /**
- * A progress listener that marks each new stage of the joining node on the timeline.
- */
+    /** A progress listener that marks each new stage of the joining node on the timeline. */
     private static final class StageMarker implements ProgressReporter {
 
         private final WriteProbe writeProbe;

@@ -2,25 +2,28 @@ package turtlelab.labctl.compare;
 
 import java.time.Duration;
 import java.util.List;
+import turtlelab.common.base.Deadline;
+import turtlelab.common.base.InParallel;
+import turtlelab.common.quorum.Voters;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.base.Deadline;
-import turtlelab.join.base.InParallel;
-import turtlelab.join.quorum.Voters;
 import turtlelab.labctl.client.NodeStatus;
 import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.action.HealthWaiter;
 import turtlelab.labctl.lab.action.TemporaryLab;
-import turtlelab.labctl.lab.room.LabPreflight;
+import turtlelab.labctl.lab.preflight.LabPreflight;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
- * An experiment that bootstraps a cluster twice: all nodes at once, and staggered. Times are relative to the start of the first node.
+ * An experiment that bootstraps a cluster twice: all nodes at once, and staggered. Times are
+ * relative to the start of the first node.
+ *
  * @param stagger delay between node starts
  */
-public record StartupComparison(Engine engine, String heap, int nodes, Duration stagger, ProgressReporter progress) {
+public record StartupComparison(
+        Engine engine, String heap, int nodes, Duration stagger, ProgressReporter progress) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration AFTER = Duration.ofMillis(500);
@@ -29,18 +32,18 @@ public record StartupComparison(Engine engine, String heap, int nodes, Duration 
     private static final String LEADER_ELECTED = "a leader";
     private static final String HEALTHY = "all healthy";
 
-    /**
- * Runs both variants in sequence, each in its own lab.
- */
+    /** Runs both variants in sequence, each in its own lab. */
     public ComparisonReport run() throws InterruptedException {
         var staggered = ComparisonReport.seconds(stagger) + " apart";
-        var variants = List.of(runVariant("all at once", Duration.ZERO), runVariant(staggered, stagger));
+        var variants =
+                List.of(runVariant("all at once", Duration.ZERO), runVariant(staggered, stagger));
         return new ComparisonReport(
                 "%d nodes of %s start for the first time, in two ways.".formatted(nodes, engine),
                 variants);
     }
 
-    private ComparisonReport.Variant runVariant(String name, Duration pause) throws InterruptedException {
+    private ComparisonReport.Variant runVariant(String name, Duration pause)
+            throws InterruptedException {
         progress.note("%s: %s".formatted(engine, name));
         try (var temporary = TemporaryLab.open(engine, heap, nodes)) {
             var lab = temporary.live();
@@ -96,9 +99,7 @@ public record StartupComparison(Engine engine, String heap, int nodes, Duration 
                 .orElseThrow();
     }
 
-    /**
- * A poller that marks when any node first reports a leader.
- */
+    /** A poller that marks when any node first reports a leader. */
     private static final class LeaderPoller {
 
         private final LiveLab lab;
@@ -110,9 +111,7 @@ public record StartupComparison(Engine engine, String heap, int nodes, Duration 
             this.writeProbe = writeProbe;
         }
 
-        /**
- * Polls for the whole duration, even after a leader is found.
- */
+        /** Polls for the whole duration, even after a leader is found. */
         void pollFor(Duration length) throws InterruptedException {
             var end = Deadline.in(length, lab.time());
             while (!end.isOver()) {
@@ -121,9 +120,7 @@ public record StartupComparison(Engine engine, String heap, int nodes, Duration 
             }
         }
 
-        /**
- * Polls until there is a leader.
- */
+        /** Polls until there is a leader. */
         void await() throws InterruptedException {
             var deadline = Deadline.in(TIMEOUT, lab.time());
             while (!isKnown) {
@@ -145,7 +142,11 @@ public record StartupComparison(Engine engine, String heap, int nodes, Duration 
         }
 
         private boolean knowsALeader(NodeSpec node) {
-            return lab.client(node).status().toOptional().filter(NodeStatus::knowsALeader).isPresent();
+            return lab.client(node)
+                    .status()
+                    .toOptional()
+                    .filter(NodeStatus::knowsALeader)
+                    .isPresent();
         }
     }
 }

@@ -8,14 +8,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import turtlelab.common.base.Clock;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.join.base.Clock;
 import turtlelab.labctl.client.KeyValueClient;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
- * An availability probe that writes ten times a second without waiting for earlier writes, and records which writes any of the given nodes acknowledged within half a second.
+ * An availability probe that writes ten times a second without waiting for earlier writes, and
+ * records which writes any of the given nodes acknowledged within half a second.
  */
 final class WriteProbe implements AutoCloseable {
 
@@ -43,16 +44,12 @@ final class WriteProbe implements AutoCloseable {
         this.written = threads.submit(this::write);
     }
 
-    /**
- * Starts writing to these nodes, which need not be running yet.
- */
+    /** Starts writing to these nodes, which need not be running yet. */
     static WriteProbe begin(LiveLab lab, List<NodeSpec> nodes) {
         return new WriteProbe(lab, nodes);
     }
 
-    /**
- * Records an event at the current time.
- */
+    /** Records an event at the current time. */
     synchronized void mark(String what) {
         marks.add(new WriteTimeline.Mark(elapsed(), what));
     }
@@ -80,9 +77,7 @@ final class WriteProbe implements AutoCloseable {
         return node.put(KEY, "x").toOptional().isPresent();
     }
 
-    /**
- * Stops writing and returns the timeline once all writes have completed or timed out.
- */
+    /** Stops writing and returns the timeline once all writes have completed or timed out. */
     synchronized WriteTimeline end() {
         ended = true;
         return new WriteTimeline(STEP, outcome(written), marks);

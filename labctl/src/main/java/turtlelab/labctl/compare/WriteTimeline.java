@@ -5,6 +5,7 @@ import java.util.List;
 
 /**
  * The outcomes of writes sent at a fixed interval.
+ *
  * @param step interval between writes
  * @param acknowledged for each write, whether it was acknowledged in time
  * @param marks events during the run, in order
@@ -17,19 +18,19 @@ public record WriteTimeline(Duration step, List<Boolean> acknowledged, List<Mark
         acknowledged = List.copyOf(acknowledged);
         marks = List.copyOf(marks);
         if (marks.size() > MAX_MARKS) {
-            throw new IllegalArgumentException("%d marks do not fit single-digit labels".formatted(marks.size()));
+            throw new IllegalArgumentException(
+                    "%d marks do not fit single-digit labels".formatted(marks.size()));
         }
     }
 
     /**
- * An event on the timeline.
- * @param at time since the first write
- */
+     * An event on the timeline.
+     *
+     * @param at time since the first write
+     */
     public record Mark(Duration at, String what) {}
 
-    /**
- * The longest period without an acknowledged write.
- */
+    /** The longest period without an acknowledged write. */
     public Duration longestOutage() {
         int longest = 0;
         int run = 0;
@@ -45,24 +46,18 @@ public record WriteTimeline(Duration step, List<Boolean> acknowledged, List<Mark
         return acknowledged.stream().filter(it -> !it).count();
     }
 
-    /**
- * When the first acknowledged write was sent; the end of the timeline if there is none.
- */
+    /** When the first acknowledged write was sent; the end of the timeline if there is none. */
     public Duration firstWrite() {
         int first = acknowledged.indexOf(true);
         return step.multipliedBy(first < 0 ? acknowledged.size() : first);
     }
 
-    /**
- * The number of writes per cell that fits the timeline into this width.
- */
+    /** The number of writes per cell that fits the timeline into this width. */
     int writesPerCell(int width) {
         return Math.max(1, Math.ceilDiv(acknowledged.size(), Math.max(1, width)));
     }
 
-    /**
- * Renders one cell per group of writes: {@code #} if all were acknowledged, else a dot.
- */
+    /** Renders one cell per group of writes: {@code #} if all were acknowledged, else a dot. */
     String render(int writesPerCell) {
         var line = new StringBuilder();
         for (int i = 0; i < acknowledged.size(); i += writesPerCell) {
@@ -72,9 +67,7 @@ public record WriteTimeline(Duration step, List<Boolean> acknowledged, List<Mark
         return line.toString();
     }
 
-    /**
- * Renders each mark's number below its cell, or after the previous number if they overlap.
- */
+    /** Renders each mark's number below its cell, or after the previous number if they overlap. */
     String numbers(int writesPerCell) {
         var line = new StringBuilder();
         for (int i = 0; i < marks.size(); i++) {

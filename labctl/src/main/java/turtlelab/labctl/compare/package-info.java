@@ -1,6 +1,4 @@
-/**
- * Experiments that compare how two variants of a cluster operation affect write availability.
- */
+/** Experiments that compare how two variants of a cluster operation affect write availability. */
 @NullMarked
 package turtlelab.labctl.compare;
 

@@ -6,9 +6,7 @@ import turtlelab.labctl.discovery.DiscoveryToken.Event;
 import turtlelab.labctl.discovery.DiscoveryToken.Node;
 import turtlelab.labctl.discovery.DiscoveryTokenStore.Result;
 
-/**
- * An encoder of discovery responses in the JSON format of etcd's v2 keys API.
- */
+/** An encoder of discovery responses in the JSON format of etcd's v2 keys API. */
 final class DiscoveryJson {
     private static final String PREFIX = "/_etcd/registry/";
     private static final int NOT_FOUND = 100;

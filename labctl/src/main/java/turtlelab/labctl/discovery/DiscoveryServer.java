@@ -10,11 +10,12 @@ import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
+import turtlelab.common.base.Clock;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.base.Clock;
 
 /**
- * The HTTP server of the discovery service. It can be made slow, failing or stale to test how nodes react. Each request runs on its own virtual thread.
+ * The HTTP server of the discovery service. It can be made slow, failing or stale to test how nodes
+ * react. Each request runs on its own virtual thread.
  */
 public final class DiscoveryServer implements AutoCloseable {
     private static final int BACKLOG = 256;
@@ -30,18 +31,20 @@ public final class DiscoveryServer implements AutoCloseable {
     }
 
     /**
- * The faults to inject.
- * @param delay added before every response
- * @param failEvery every nth request fails with status 500; 0 for none
- */
+     * The faults to inject.
+     *
+     * @param delay added before every response
+     * @param failEvery every nth request fails with status 500; 0 for none
+     */
     public record Faults(Duration delay, int failEvery) {
         public static final Faults NONE = new Faults(Duration.ZERO, 0);
     }
 
     /**
- * Starts the server.
- * @param advertised base URL of new tokens; empty for the listen address
- */
+     * Starts the server.
+     *
+     * @param advertised base URL of new tokens; empty for the listen address
+     */
     public static DiscoveryServer open(
             InetSocketAddress address,
             String advertised,
@@ -77,9 +80,7 @@ public final class DiscoveryServer implements AutoCloseable {
         return new DiscoveryServer(server, threads, url);
     }
 
-    /**
- * The base URL of tokens.
- */
+    /** The base URL of tokens. */
     public String url() {
         return url;
     }

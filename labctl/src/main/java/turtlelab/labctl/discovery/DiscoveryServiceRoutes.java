@@ -11,9 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/**
- * The HTTP routes of the discovery service.
- */
+/** The HTTP routes of the discovery service. */
 final class DiscoveryServiceRoutes {
     private static final Pattern PATH =
             Pattern.compile("/([a-f0-9]{32})(?:/(_config/size|[A-Za-z0-9-][\\w-]{0,63})?)?/?");
@@ -30,9 +28,7 @@ final class DiscoveryServiceRoutes {
         this.url = url;
     }
 
-    /**
- * An HTTP response.
- */
+    /** An HTTP response. */
     record Response(int status, String type, String body, long index) {
         static Response text(int status, String body) {
             return new Response(status, "text/plain; charset=utf-8", body, 0);
@@ -75,7 +71,8 @@ final class DiscoveryServiceRoutes {
     }
 
     /** A request for a token's key; without an id it means all entries. */
-    private record KeyRequest(String method, String token, @org.jspecify.annotations.Nullable String id) {
+    private record KeyRequest(
+            String method, String token, @org.jspecify.annotations.Nullable String id) {
         String path() {
             return id == null ? token : token + "/" + id;
         }
@@ -115,7 +112,8 @@ final class DiscoveryServiceRoutes {
                                 ? await(key, parameters)
                                 : tokens.list(key.token()));
             }
-            case "PUT" -> id == null || isSize ? methodNotAllowed() : put(key, id, parameters, exchange);
+            case "PUT" ->
+                    id == null || isSize ? methodNotAllowed() : put(key, id, parameters, exchange);
             case "DELETE" -> {
                 if (isSize) {
                     yield methodNotAllowed();
@@ -147,7 +145,8 @@ final class DiscoveryServiceRoutes {
         return tokens.await(key.token(), index == 0 ? tokens.index() + 1 : index, MAX_WAIT);
     }
 
-    private Response put(KeyRequest key, String id, Map<String, String> parameters, HttpExchange exchange)
+    private Response put(
+            KeyRequest key, String id, Map<String, String> parameters, HttpExchange exchange)
             throws IOException {
         var body = exchange.getRequestBody().readNBytes(MAX_BODY_BYTES + 1);
         if (body.length > MAX_BODY_BYTES) {
@@ -163,17 +162,21 @@ final class DiscoveryServiceRoutes {
         var json = new DiscoveryJson(key.token());
         var index = answer.index();
         return switch (answer) {
-            case DiscoveryTokenStore.Result.Listed listed -> Response.json(200, json.listed(listed), index);
+            case DiscoveryTokenStore.Result.Listed listed ->
+                    Response.json(200, json.listed(listed), index);
             case DiscoveryTokenStore.Result.Size size -> Response.json(200, json.size(size), index);
-            case DiscoveryTokenStore.Result.Found(var node, var _) -> Response.json(200, json.found(node), index);
+            case DiscoveryTokenStore.Result.Found(var node, var _) ->
+                    Response.json(200, json.found(node), index);
             case DiscoveryTokenStore.Result.Changed(var event, var _) -> {
                 boolean isNew = event.action().equals("create") && key.id() != null;
                 yield Response.json(isNew ? 201 : 200, json.changed(event), index);
             }
             case DiscoveryTokenStore.Result.NotFound _ ->
                     Response.json(404, json.notFound(key.path(), index), index);
-            case DiscoveryTokenStore.Result.Exists _ -> Response.json(412, json.exists(key.path(), index), index);
-            case DiscoveryTokenStore.Result.TimedOut _ -> new Response(200, "application/json", "", index);
+            case DiscoveryTokenStore.Result.Exists _ ->
+                    Response.json(412, json.exists(key.path(), index), index);
+            case DiscoveryTokenStore.Result.TimedOut _ ->
+                    new Response(200, "application/json", "", index);
             case DiscoveryTokenStore.Result.Refused(var why, var _) ->
                     Response.json(400, json.refused(why, index), index);
         };

@@ -25,14 +25,13 @@ final class DiscoveryToken {
     }
 
     /**
- * An entry.
- * @param createdNanos creation time, used to simulate stale listings
- */
+     * An entry.
+     *
+     * @param createdNanos creation time, used to simulate stale listings
+     */
     record Node(String id, String value, long created, long modified, long createdNanos) {}
 
-    /**
- * A change to an entry; {@code previous} is the entry before the change.
- */
+    /** A change to an entry; {@code previous} is the entry before the change. */
     record Event(String action, Node node, Optional<Node> previous) {
         long index() {
             return node.modified();
@@ -43,21 +42,19 @@ final class DiscoveryToken {
         return Optional.ofNullable(nodes.get(id));
     }
 
-    /**
- * The entries created up to the given time, in creation order.
- */
+    /** The entries created up to the given time, in creation order. */
     List<Node> nodes(long createdBefore) {
         return new ArrayList<>(
-                nodes.values().stream().filter(node -> node.createdNanos() <= createdBefore).toList());
+                nodes.values().stream()
+                        .filter(node -> node.createdNanos() <= createdBefore)
+                        .toList());
     }
 
     int count() {
         return nodes.size();
     }
 
-    /**
- * Writes an entry; an update keeps its position in the order.
- */
+    /** Writes an entry; an update keeps its position in the order. */
     Event put(String id, String value, long index, long nanos) {
         var previous = node(id);
         var node =
@@ -77,9 +74,7 @@ final class DiscoveryToken {
         return append(new Event("delete", gone, Optional.of(node)));
     }
 
-    /**
- * The first event at or after the index.
- */
+    /** The first event at or after the index. */
     Optional<Event> event(long fromIndex) {
         return events.stream().filter(event -> event.index() >= fromIndex).findFirst();
     }

@@ -8,12 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import turtlelab.join.base.Clock;
+import turtlelab.common.base.Clock;
 import turtlelab.labctl.discovery.DiscoveryToken.Event;
 import turtlelab.labctl.discovery.DiscoveryToken.Node;
 
 /**
- * The in-memory store of discovery tokens, with etcd-style indexes. Tokens expire. Thread-safe; a waiting request does not block others.
+ * The in-memory store of discovery tokens, with etcd-style indexes. Tokens expire. Thread-safe; a
+ * waiting request does not block others.
  */
 public final class DiscoveryTokenStore {
     private static final int MAX_TOKENS = 10_000;
@@ -27,15 +28,14 @@ public final class DiscoveryTokenStore {
     private long index;
 
     /**
- * The store's settings.
- * @param ttl lifetime of a token
- * @param stale listings omit entries younger than this; zero for none
- */
+     * The store's settings.
+     *
+     * @param ttl lifetime of a token
+     * @param stale listings omit entries younger than this; zero for none
+     */
     public record Settings(Duration ttl, Duration stale) {}
 
-    /**
- * Creates an empty store that generates random tokens.
- */
+    /** Creates an empty store that generates random tokens. */
     public DiscoveryTokenStore(Settings settings, Clock time) {
         this(settings, time, DiscoveryTokenStore::random);
     }
@@ -52,9 +52,7 @@ public final class DiscoveryTokenStore {
         return HexFormat.of().formatHex(bytes);
     }
 
-    /**
- * The result of a request.
- */
+    /** The result of a request. */
     sealed interface Result {
         /** The service's index at that moment. */
         long index();
@@ -71,17 +69,13 @@ public final class DiscoveryTokenStore {
 
         record Exists(long index) implements Result {}
 
-        /**
- * The wait timed out without an event.
- */
+        /** The wait timed out without an event. */
         record TimedOut(long index) implements Result {}
 
         record Refused(String why, long index) implements Result {}
     }
 
-    /**
- * Creates a token for a cluster of this size.
- */
+    /** Creates a token for a cluster of this size. */
     public synchronized Optional<String> create(int size) {
         removeExpired();
         if (tokens.size() >= MAX_TOKENS) {
@@ -118,9 +112,10 @@ public final class DiscoveryTokenStore {
     }
 
     /**
- * Writes an entry.
- * @param mustExist whether the entry must exist or be absent; empty for no condition
- */
+     * Writes an entry.
+     *
+     * @param mustExist whether the entry must exist or be absent; empty for no condition
+     */
     synchronized Result put(String name, String id, String value, Optional<Boolean> mustExist) {
         var token = of(name).orElse(null);
         if (token == null) {
@@ -157,9 +152,7 @@ public final class DiscoveryTokenStore {
         return tokens.remove(name) != null;
     }
 
-    /**
- * Waits for the first event at or after the index.
- */
+    /** Waits for the first event at or after the index. */
     synchronized Result await(String name, long fromIndex, Duration timeout)
             throws InterruptedException {
         var end = time.nanos() + timeout.toNanos();

@@ -1,6 +1,4 @@
-/**
- * A discovery service for the lab, used by both etcd and turtled, and its client.
- */
+/** A discovery service for the lab, used by both etcd and turtled, and its client. */
 @NullMarked
 package turtlelab.labctl.discovery;
 

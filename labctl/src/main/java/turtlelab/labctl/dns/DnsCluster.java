@@ -7,24 +7,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.xbill.DNS.Record;
+import turtlelab.common.base.Deadline;
+import turtlelab.common.discovery.dns.Dns;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.base.Deadline;
-import turtlelab.join.srv.Dns;
 import turtlelab.labctl.dns.provider.DnsProvider;
 import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.action.HealthWaiter;
 import turtlelab.labctl.lab.action.DownAction;
+import turtlelab.labctl.lab.action.HealthWaiter;
 import turtlelab.labctl.lab.action.StartAction;
-import turtlelab.labctl.lab.look.NodeHealth;
-import turtlelab.labctl.lab.look.LabStatus;
-import turtlelab.labctl.lab.room.LabPreflight;
+import turtlelab.labctl.lab.preflight.LabPreflight;
+import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.NodeHealth;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
- * A cluster that bootstraps by DNS discovery. Each node is created and gets its three records; the daemons start together once every node's resolver sees all records. A failed step is rolled back, records first.
+ * A cluster that bootstraps by DNS discovery. Each node is created and gets its three records; the
+ * daemons start together once every node's resolver sees all records. A failed step is rolled back,
+ * records first.
  */
 public final class DnsCluster {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
@@ -36,25 +38,25 @@ public final class DnsCluster {
     private final ProgressReporter progress;
 
     /**
- * The domain.
- * @param server the name server that nodes query; "system" for their machine's
- */
+     * The domain.
+     *
+     * @param server the name server that nodes query; "system" for their machine's
+     */
     public record Domain(String name, String server, long ttlSeconds, ResolverFactory resolvers) {
-        /**
- * A factory for the resolver as seen from an address.
- */
+        /** A factory for the resolver as seen from an address. */
         public interface ResolverFactory {
             Dns from(Optional<String> address);
         }
     }
 
     /**
- * Options for creating the cluster.
- * @param dnsTimeout timeout for DNS to be ready
- * @param startTimeout timeout for the cluster to be healthy
- * @param oneByOne provoke a split bootstrap: start each node before the next is published
- * @param rollback remove what was created if a step fails
- */
+     * Options for creating the cluster.
+     *
+     * @param dnsTimeout timeout for DNS to be ready
+     * @param startTimeout timeout for the cluster to be healthy
+     * @param oneByOne provoke a split bootstrap: start each node before the next is published
+     * @param rollback remove what was created if a step fails
+     */
     public record Plan(
             Duration dnsTimeout, Duration startTimeout, boolean oneByOne, boolean rollback) {}
 
@@ -66,9 +68,11 @@ public final class DnsCluster {
     }
 
     /**
- * Creates and starts the cluster.
- * @throws LabException also if this machine lacks resources for the nodes or the domain is not empty; nothing is created then
- */
+     * Creates and starts the cluster.
+     *
+     * @throws LabException also if this machine lacks resources for the nodes or the domain is not
+     *     empty; nothing is created then
+     */
     public void create(Plan plan) throws InterruptedException {
         new LabPreflight(lab).check(lab.lab().nodes());
         new StaleRecords(provider, publication()).checkNone();
@@ -105,18 +109,20 @@ public final class DnsCluster {
         var observers = new ArrayList<DnsReadinessCheck.Observer>();
         for (var node : nodes) {
             var address = Optional.of(lab.driver().location(node).address());
-            observers.add(new DnsReadinessCheck.Observer(node.name(), domain.resolvers().from(address)));
+            observers.add(
+                    new DnsReadinessCheck.Observer(node.name(), domain.resolvers().from(address)));
         }
         var pause = Duration.ofSeconds(Math.min(5, domain.ttlSeconds()));
         new DnsReadinessCheck(domain.name(), nodes.size(), lab.time())
-                .run(observers, new DnsReadinessCheck.Polling(plan.dnsTimeout(), pause), progress::note);
+                .run(
+                        observers,
+                        new DnsReadinessCheck.Polling(plan.dnsTimeout(), pause),
+                        progress::note);
         progress.note("every node's resolver sees all %d of them".formatted(nodes.size()));
         new StartAction(lab, progress, plan.startTimeout()).run(nodes);
     }
 
-    /**
- * Provokes a split bootstrap: an early node takes a partial list for the full membership.
- */
+    /** Provokes a split bootstrap: an early node takes a partial list for the full membership. */
     private void startOneByOne(Plan plan) throws InterruptedException {
         var nodes = lab.lab().nodes();
         for (var node : nodes) {
@@ -134,9 +140,7 @@ public final class DnsCluster {
         }
     }
 
-    /**
- * The node never becomes healthy, but the split can only be diagnosed once it responds.
- */
+    /** The node never becomes healthy, but the split can only be diagnosed once it responds. */
     private void awaitReachable(NodeSpec node, Duration timeout) throws InterruptedException {
         var deadline = Deadline.in(timeout, lab.time());
         while (LabStatus.probeHealth(lab, List.of(node)).reports().stream()
@@ -172,9 +176,7 @@ public final class DnsCluster {
         return BootstrapConfig.discovery(settings);
     }
 
-    /**
- * Settings that only turtled supports.
- */
+    /** Settings that only turtled supports. */
     private Map<String, String> turtledSettings(int expected) {
         var settings = new HashMap<String, String>();
         if (expected > 0) {
@@ -186,9 +188,7 @@ public final class DnsCluster {
         return settings;
     }
 
-    /**
- * Removes the records and destroys the nodes; idempotent.
- */
+    /** Removes the records and destroys the nodes; idempotent. */
     public void destroy() throws InterruptedException {
         for (var node : lab.lab().nodes()) {
             provider.remove(records(node).reversed());

@@ -9,31 +9,29 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import turtlelab.join.base.InParallel;
-import turtlelab.join.base.IoErrors;
-import turtlelab.join.base.UrlAuthority;
-import turtlelab.join.cluster.PeerPortClient;
-import turtlelab.join.srv.Dns;
-import turtlelab.join.srv.DnsLookupException;
+import turtlelab.common.base.InParallel;
+import turtlelab.common.base.IoErrors;
+import turtlelab.common.base.UrlAuthority;
+import turtlelab.common.client.PeerPortClient;
+import turtlelab.common.discovery.dns.Dns;
+import turtlelab.common.discovery.dns.DnsLookupException;
 
 /**
- * A check that compares a domain's DNS records with the membership its nodes report: one domain should point to one cluster, and to all of its members.
+ * A check that compares a domain's DNS records with the membership its nodes report: one domain
+ * should point to one cluster, and to all of its members.
  */
 public record DnsConsistencyCheck(String domain, Dns dns, Duration timeout) {
     /**
- * A result of the check.
- * @param problem true for an error, false for information
- */
+     * A result of the check.
+     *
+     * @param problem true for an error, false for information
+     */
     public record Finding(boolean problem, String text, String cure) {}
 
-    /**
- * The cluster ID and the member list that one member returned on its peer port.
- */
+    /** The cluster ID and the member list that one member returned on its peer port. */
     private record PeerReport(String url, String cluster, Set<String> peerUrls, String failure) {}
 
-    /**
- * Runs the check.
- */
+    /** Runs the check. */
     public List<Finding> run() throws InterruptedException {
         var findings = new ArrayList<Finding>();
         var servers = targets("etcd-server", findings);
@@ -46,7 +44,8 @@ public record DnsConsistencyCheck(String domain, Dns dns, Duration timeout) {
                 findings.add(
                         new Finding(
                                 true,
-                                "%s does not respond (%s)".formatted(reported.url(), reported.failure()),
+                                "%s does not respond (%s)"
+                                        .formatted(reported.url(), reported.failure()),
                                 "start it, or `labctl dns rm` its records"));
             }
         }
@@ -134,9 +133,7 @@ public record DnsConsistencyCheck(String domain, Dns dns, Duration timeout) {
         }
     }
 
-    /**
- * Resolves a URL if possible, so that a name and its address compare as equal.
- */
+    /** Resolves a URL if possible, so that a name and its address compare as equal. */
     private String normalize(String url) {
         try {
             return resolved(url);

@@ -6,23 +6,23 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.Deadline;
+import turtlelab.common.base.InParallel;
+import turtlelab.common.discovery.dns.Dns;
+import turtlelab.common.discovery.dns.DnsLookupException;
+import turtlelab.common.discovery.dns.SrvTarget;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.base.Clock;
-import turtlelab.join.base.Deadline;
-import turtlelab.join.base.InParallel;
-import turtlelab.join.srv.Dns;
-import turtlelab.join.srv.DnsLookupException;
-import turtlelab.join.srv.SrvTarget;
 
 /**
- * A check that waits until every node's <em>own</em> resolver returns exactly the expected number of targets for both services, and an address for each. A cluster that starts earlier may bootstrap as two.
+ * A check that waits until every node's <em>own</em> resolver returns exactly the expected number
+ * of targets for both services, and an address for each. A cluster that starts earlier may
+ * bootstrap as two.
  */
 public final class DnsReadinessCheck {
     private static final List<String> SERVICES = List.of("etcd-server", "etcd-client");
 
-    /**
- * Terminal width.
- */
+    /** Terminal width. */
     private static final int WIDTH = 79;
 
     private static final int SHORT_NAME_LENGTH = 12;
@@ -39,21 +39,18 @@ public final class DnsReadinessCheck {
         this.time = time;
     }
 
-    /**
- * A network location and the resolver used there.
- */
+    /** A network location and the resolver used there. */
     public record Observer(String name, Dns dns) {}
 
-    /**
- * The timeout and the poll interval.
- */
+    /** The timeout and the poll interval. */
     public record Polling(Duration timeout, Duration interval) {}
 
     /**
- * Waits for all observers.
- * @param listener receives what is missing, whenever that changes
- * @throws LabException on timeout, listing what is still missing
- */
+     * Waits for all observers.
+     *
+     * @param listener receives what is missing, whenever that changes
+     * @throws LabException on timeout, listing what is still missing
+     */
     public void run(List<Observer> observers, Polling polling, Consumer<String> listener)
             throws InterruptedException {
         var deadline = Deadline.in(polling.timeout(), time);
@@ -80,16 +77,18 @@ public final class DnsReadinessCheck {
     }
 
     /**
- * A problem found by an observer.
- * @param seen true for a wrong number of targets, false for a lookup error
- * @param detail omitted if the line would be too long
- */
+     * A problem found by an observer.
+     *
+     * @param seen true for a wrong number of targets, false for a lookup error
+     * @param detail omitted if the line would be too long
+     */
     private record Problem(boolean seen, String text, String detail) {
         String of(List<String> names) {
             var subject = subject(names);
             var line =
                     seen
-                            ? "%s %s %s".formatted(subject, names.size() == 1 ? "sees" : "see", text)
+                            ? "%s %s %s"
+                                    .formatted(subject, names.size() == 1 ? "sees" : "see", text)
                             : subject + ": " + text;
             return line.length() + detail.length() <= WIDTH ? line + detail : line;
         }
@@ -99,23 +98,20 @@ public final class DnsReadinessCheck {
             return all.length() <= WIDTH / 3 ? all : "%d nodes".formatted(names.size());
         }
 
-        /**
- * Abbreviates long generated node names.
- */
+        /** Abbreviates long generated node names. */
         private static String abbreviate(String name) {
-            return name.length() <= 2 * SHORT_NAME_LENGTH ? name : name.substring(0, SHORT_NAME_LENGTH) + "…";
+            return name.length() <= 2 * SHORT_NAME_LENGTH
+                    ? name
+                    : name.substring(0, SHORT_NAME_LENGTH) + "…";
         }
     }
 
-    /**
- * Merges identical problems of several observers into one line.
- */
+    /** Merges identical problems of several observers into one line. */
     private static List<String> merge(List<List<Problem>> problems, List<Observer> observers) {
         var names = new LinkedHashMap<Problem, List<String>>();
         for (int i = 0; i < observers.size(); i++) {
             for (var problem : problems.get(i)) {
-                names.computeIfAbsent(problem, _ -> new ArrayList<>())
-                        .add(observers.get(i).name());
+                names.computeIfAbsent(problem, _ -> new ArrayList<>()).add(observers.get(i).name());
             }
         }
         return names.entrySet().stream().map(it -> it.getKey().of(it.getValue())).toList();
@@ -158,8 +154,8 @@ public final class DnsReadinessCheck {
     }
 
     /**
- * A hint about negative caching: an early miss is repeated for a while after the record exists.
- */
+     * A hint about negative caching: an early miss is repeated for a while after the record exists.
+     */
     private String cacheHint(Observer observer, DnsLookupException failure) {
         return Optional.of(failure)
                 .filter(DnsLookupException::missing)

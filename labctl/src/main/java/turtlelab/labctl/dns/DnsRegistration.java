@@ -8,39 +8,35 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.xbill.DNS.Record;
+import turtlelab.common.discovery.dns.DnsJavaResolver;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.srv.DnsJavaResolver;
 import turtlelab.labctl.dns.provider.Rfc2136Provider;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeConf;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
- * The domain in which a lab's nodes are published. It is stored in the lab directory so that destroying the lab also removes its records.
+ * The domain in which a lab's nodes are published. It is stored in the lab directory so that
+ * destroying the lab also removes its records.
+ *
  * @param server the name server that nodes query; a lab's own server also accepts updates
  */
 public record DnsRegistration(String domain, String server) {
 
-    /**
- * The default address of {@code labctl dns serve}.
- */
+    /** The default address of {@code labctl dns serve}. */
     public static final String DEFAULT_SERVER = "127.0.0.1:5353";
 
     private static final String FILE = "dns";
     private static final String SERVER = "ETCD_DNS_SERVER";
     private static final long ANY_TTL = 1;
 
-    /**
- * Saves the registration; call before publishing the first record.
- */
+    /** Saves the registration; call before publishing the first record. */
     void save(LiveLab lab) {
         lab.folder().save(FILE, domain + " " + server);
     }
 
-    /**
- * Loads a lab's registration; empty if it was never published.
- */
+    /** Loads a lab's registration; empty if it was never published. */
     public static Optional<DnsRegistration> of(LiveLab lab) {
         return lab.folder()
                 .saved(FILE)
@@ -50,9 +46,7 @@ public record DnsRegistration(String domain, String server) {
                 .or(() -> ofSettings(lab));
     }
 
-    /**
- * Labs of earlier releases store it only in their nodes' settings.
- */
+    /** Labs of earlier releases store it only in their nodes' settings. */
     private static Optional<DnsRegistration> ofSettings(LiveLab lab) {
         var first = lab.lab().nodes().getFirst();
         var conf = lab.driver().location(first).conf();
@@ -73,15 +67,17 @@ public record DnsRegistration(String domain, String server) {
     }
 
     /**
- * Removes the records of the lab's nodes; on failure, reports the command that removes them.
- */
+     * Removes the records of the lab's nodes; on failure, reports the command that removes them.
+     */
     public void unpublish(LiveLab lab, ProgressReporter progress) {
         try {
             if (server.equals("system")) {
-                throw new IllegalArgumentException("this machine's resolver does not accept updates");
+                throw new IllegalArgumentException(
+                        "this machine's resolver does not accept updates");
             }
             var zone = NodeRecords.name(domain);
-            var provider = new Rfc2136Provider(DnsJavaResolver.server(server), zone, Optional.empty());
+            var provider =
+                    new Rfc2136Provider(DnsJavaResolver.server(server), zone, Optional.empty());
             for (var node : lab.lab().nodes()) {
                 provider.remove(records(lab, node));
                 progress.stage(node.name(), "unpublished");
@@ -100,9 +96,7 @@ public record DnsRegistration(String domain, String server) {
                 .reversed();
     }
 
-    /**
- * The flags that select this domain and server; defaults are omitted.
- */
+    /** The flags that select this domain and server; defaults are omitted. */
     String flags() {
         return (domain.equals("lab.test") ? "" : " --domain " + domain)
                 + (server.equals(DEFAULT_SERVER) ? "" : " --server " + server);

@@ -10,32 +10,31 @@ import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.SRVRecord;
-import turtlelab.join.base.Clock;
-import turtlelab.join.base.UrlAuthority;
-import turtlelab.join.cluster.RemoteMember;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.UrlAuthority;
+import turtlelab.common.client.RemoteMember;
 import turtlelab.labctl.dns.provider.DnsProvider;
 
 /**
- * A reconciler that makes a domain's records match the membership. It adds addresses before SRV records, and removes an address only one TTL after its SRV records.
+ * A reconciler that makes a domain's records match the membership. It adds addresses before SRV
+ * records, and removes an address only one TTL after its SRV records.
  */
 public record DnsSync(DnsProvider provider, String domain, long ttlSeconds, Clock time) {
 
-    /**
- * The records to add and to remove.
- */
+    /** The records to add and to remove. */
     public record Changes(List<Record> added, List<Record> removed) {
         public boolean none() {
             return added.isEmpty() && removed.isEmpty();
         }
     }
 
-    /**
- * Computes the required changes without applying them.
- */
+    /** Computes the required changes without applying them. */
     public Changes compare(List<RemoteMember> members) {
         var present = provider.records();
         var wanted = new ArrayList<Record>();
-        members.stream().filter(RemoteMember::started).forEach(it -> wanted.addAll(records(it, present)));
+        members.stream()
+                .filter(RemoteMember::started)
+                .forEach(it -> wanted.addAll(records(it, present)));
         var added = wanted.stream().filter(it -> !present.contains(it)).toList();
         var removed =
                 present.stream()
@@ -44,9 +43,7 @@ public record DnsSync(DnsProvider provider, String domain, long ttlSeconds, Cloc
         return new Changes(added, removed);
     }
 
-    /**
- * Applies the changes.
- */
+    /** Applies the changes. */
     public void apply(Changes changes) throws InterruptedException {
         if (!changes.added().isEmpty()) {
             provider.add(changes.added());
@@ -76,7 +73,11 @@ public record DnsSync(DnsProvider provider, String domain, long ttlSeconds, Cloc
     }
 
     private void add(
-            List<Record> records, String service, RemoteMember member, URI url, List<Record> present) {
+            List<Record> records,
+            String service,
+            RemoteMember member,
+            URI url,
+            List<Record> present) {
         var host = UrlAuthority.of(url).host().replaceAll("[\\[\\]]", "");
         boolean isNamed = host.endsWith("." + domain);
         var name = NodeRecords.name(isNamed ? host : member.name() + "." + domain);
@@ -100,9 +101,7 @@ public record DnsSync(DnsProvider provider, String domain, long ttlSeconds, Cloc
         return !(record instanceof SRVRecord) && record.getName().equals(name);
     }
 
-    /**
- * Only the two etcd services and their target hosts are managed.
- */
+    /** Only the two etcd services and their target hosts are managed. */
     private boolean isOfCluster(Record record, List<Record> present) {
         var server = NodeRecords.name(NodeRecords.SERVER + "." + domain);
         var client = NodeRecords.name(NodeRecords.CLIENT + "." + domain);

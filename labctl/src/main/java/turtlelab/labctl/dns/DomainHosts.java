@@ -12,29 +12,24 @@ import org.xbill.DNS.Record;
 import org.xbill.DNS.SRVRecord;
 
 /**
- * The hosts that a domain's etcd SRV records point to. Uses the provider's records, because a resolver would cache a negative response.
+ * The hosts that a domain's etcd SRV records point to. Uses the provider's records, because a
+ * resolver would cache a negative response.
  */
 public record DomainHosts(String domain, List<Record> records) {
 
     private static final int CONNECT_TIMEOUT_MILLIS = 500;
 
-    /**
- * The host names, relative to the domain.
- */
+    /** The host names, relative to the domain. */
     public List<String> names() {
         return services().map(SRVRecord::getTarget).distinct().map(this::withoutDomain).toList();
     }
 
-    /**
- * The hosts that listen on none of their SRV ports.
- */
+    /** The hosts that listen on none of their SRV ports. */
     public List<String> unreachable() {
         return names().stream().filter(name -> !isReachable(name)).toList();
     }
 
-    /**
- * All records of one host, SRV records first.
- */
+    /** All records of one host, SRV records first. */
     public List<Record> of(String name) {
         var host = NodeRecords.name(name + "." + domain);
         return Stream.concat(

@@ -13,29 +13,28 @@ import turtlelab.labctl.lab.Ports;
 
 /**
  * A factory for the three DNS records of a node: its address, its peer SRV and its client SRV.
+ *
  * @param services the SRV service names
  * @param ttlSeconds the TTL of the records
  */
 public record NodeRecords(String domain, Services services, Ports ports, long ttlSeconds) {
-    /**
- * The SRV services used for discovery.
- */
+    /** The SRV services used for discovery. */
     public static final String SERVER = "_etcd-server._tcp";
 
     public static final String CLIENT = "_etcd-client._tcp";
 
-    /**
- * Uses the default service names: no TLS and no suffix.
- */
+    /** Uses the default service names: no TLS and no suffix. */
     public NodeRecords(String domain, Ports ports, long ttlSeconds) {
         this(domain, Services.PLAIN, ports, ttlSeconds);
     }
 
     /**
- * The SRV service names that etcd looks up.
- * @param suffix {@code --discovery-srv-name}, which distinguishes clusters in one domain; may be empty
- * @param secure whether the resulting URLs are {@code https}
- */
+     * The SRV service names that etcd looks up.
+     *
+     * @param suffix {@code --discovery-srv-name}, which distinguishes clusters in one domain; may
+     *     be empty
+     * @param secure whether the resulting URLs are {@code https}
+     */
     public record Services(String suffix, boolean secure) {
         public static final Services PLAIN = new Services("", false);
 
@@ -53,9 +52,7 @@ public record NodeRecords(String domain, Services services, Ports ports, long tt
         }
     }
 
-    /**
- * The records of this node, address first so that no SRV record is published without one.
- */
+    /** The records of this node, address first so that no SRV record is published without one. */
     public List<Record> of(String node, String address) {
         return List.of(
                 address(node, address),
@@ -71,7 +68,9 @@ public record NodeRecords(String domain, Services services, Ports ports, long tt
                     : new ARecord(host(node), DClass.IN, ttlSeconds, parsed);
         } catch (IllegalArgumentException e) {
             throw new LabException(
-                    LabException.Kind.CONFIGURATION, "'%s' is not an IP address".formatted(address), e);
+                    LabException.Kind.CONFIGURATION,
+                    "'%s' is not an IP address".formatted(address),
+                    e);
         }
     }
 
@@ -80,16 +79,12 @@ public record NodeRecords(String domain, Services services, Ports ports, long tt
                 name(service + "." + domain), DClass.IN, ttlSeconds, 0, 0, port, host(node));
     }
 
-    /**
- * The node's fully qualified name.
- */
+    /** The node's fully qualified name. */
     public Name host(String node) {
         return name(node + "." + domain);
     }
 
-    /**
- * Parses an absolute DNS name.
- */
+    /** Parses an absolute DNS name. */
     public static Name name(String text) {
         try {
             return Name.fromString(text, Name.root);

@@ -5,14 +5,10 @@ import java.util.UUID;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.dns.provider.DnsProvider;
 
-/**
- * The DNS records that earlier clusters left in a domain.
- */
+/** The DNS records that earlier clusters left in a domain. */
 public record StaleRecords(DnsProvider provider, DnsRegistration registration) {
 
-    /**
- * Generates a unique node name that can later be recognized by its pattern.
- */
+    /** Generates a unique node name that can later be recognized by its pattern. */
     public static String newName() {
         return "etcd-" + UUID.randomUUID().toString().replace("-", "");
     }
@@ -22,9 +18,11 @@ public record StaleRecords(DnsProvider provider, DnsRegistration registration) {
     }
 
     /**
- * Requires a domain without nodes, since a new node that finds extra records would wait for their hosts in vain.
- * @throws LabException with the command that removes them
- */
+     * Requires a domain without nodes, since a new node that finds extra records would wait for
+     * their hosts in vain.
+     *
+     * @throws LabException with the command that removes them
+     */
     void checkNone() {
         var hosts = domainHosts();
         var names = hosts.names();
@@ -38,12 +36,11 @@ public record StaleRecords(DnsProvider provider, DnsRegistration registration) {
                         ? "%s has a running cluster: take it down, or choose another --domain"
                                 .formatted(registration.domain())
                         : "%s has records of nodes that are gone (%d).%nRemove them: `labctl %s`"
-                                .formatted(registration.domain(), gone.size(), removalCommand(gone)));
+                                .formatted(
+                                        registration.domain(), gone.size(), removalCommand(gone)));
     }
 
-    /**
- * Empty if the name server accepts updates but refuses zone transfers.
- */
+    /** Empty if the name server accepts updates but refuses zone transfers. */
     private DomainHosts domainHosts() {
         try {
             return new DomainHosts(registration.domain(), provider.records());
@@ -61,9 +58,10 @@ public record StaleRecords(DnsProvider provider, DnsRegistration registration) {
     }
 
     /**
- * Removes the records of unreachable nodes with generated names; other nodes may come back.
- * @return the names of the removed nodes
- */
+     * Removes the records of unreachable nodes with generated names; other nodes may come back.
+     *
+     * @return the names of the removed nodes
+     */
     public List<String> clear() {
         var hosts = new DomainHosts(registration.domain(), provider.records());
         var gone = hosts.unreachable().stream().filter(StaleRecords::isGenerated).toList();

@@ -1,5 +1,6 @@
 /**
- * DNS records of lab nodes: publishing them, waiting for them and checking them against the membership.
+ * DNS records of lab nodes: publishing them, waiting for them and checking them against the
+ * membership.
  */
 @NullMarked
 package turtlelab.labctl.dns;

@@ -1,15 +1,13 @@
 package turtlelab.labctl.doctor;
 
 import java.util.List;
-import turtlelab.labctl.cert.LabCa;
 import turtlelab.labctl.cert.CertStatus;
+import turtlelab.labctl.cert.LabCa;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.action.LabCertificates;
-import turtlelab.labctl.lab.room.Diagnostic;
+import turtlelab.labctl.lab.preflight.Diagnostic;
 
-/**
- * Doctor checks that the certificates of a TLS lab are valid and not about to expire.
- */
+/** Doctor checks that the certificates of a TLS lab are valid and not about to expire. */
 record CertificateChecks(LiveLab lab) {
     private static final int EXPIRY_WARNING_DAYS = 14;
 
@@ -20,7 +18,10 @@ record CertificateChecks(LiveLab lab) {
         var all = new LabCertificates(lab).inspect();
         var found =
                 all.stream()
-                        .filter(it -> !it.defect().isEmpty() || it.daysLeft() <= EXPIRY_WARNING_DAYS)
+                        .filter(
+                                it ->
+                                        !it.defect().isEmpty()
+                                                || it.daysLeft() <= EXPIRY_WARNING_DAYS)
                         .map(CertificateChecks::finding)
                         .toList();
         return found.isEmpty()
@@ -40,7 +41,8 @@ record CertificateChecks(LiveLab lab) {
                     fix);
         }
         var what = "the certificate %s is %s".formatted(name, it.defect());
-        boolean isIntended = it.defect().equals(CertStatus.REVOKED) && it.subject().hosts().isEmpty();
+        boolean isIntended =
+                it.defect().equals(CertStatus.REVOKED) && it.subject().hosts().isEmpty();
         return isIntended ? Diagnostic.note(what, fix) : Diagnostic.problem(what, fix);
     }
 }

@@ -2,17 +2,13 @@ package turtlelab.labctl.doctor;
 
 import java.util.regex.Pattern;
 
-/**
- * An IPv4 range in CIDR notation, such as {@code ADDRESS/21}.
- */
+/** An IPv4 range in CIDR notation, such as {@code ADDRESS/21}. */
 record CidrRange(long first, int prefixLength) {
 
     private static final Pattern CIDR = Pattern.compile("([0-9.]{7,15})/([0-9]{1,2})");
     private static final int BITS = 32;
 
-    /**
- * Whether any range in this line contains the address.
- */
+    /** Whether any range in this line contains the address. */
     static boolean anyContains(String line, String address) {
         return CIDR.matcher(line)
                 .results()

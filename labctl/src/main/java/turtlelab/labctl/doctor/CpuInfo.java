@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 /**
  * The CPU features listed in {@code /proc/cpuinfo}.
+ *
  * @param flags the feature flags; empty if unknown, as on arm64 or macOS
  */
 record CpuInfo(Set<String> flags) {
@@ -38,15 +39,13 @@ record CpuInfo(Set<String> flags) {
     }
 
     /**
- * Whether hardware virtualization (Intel VT-x or AMD-V) is present and enabled in the firmware.
- */
+     * Whether hardware virtualization (Intel VT-x or AMD-V) is present and enabled in the firmware.
+     */
     boolean hasVirtualization() {
         return flags.contains("vmx") || flags.contains("svm");
     }
 
-    /**
- * The highest x86-64 level (1 to 3) that it supports.
- */
+    /** The highest x86-64 level (1 to 3) that it supports. */
     int level() {
         if (!flags.containsAll(LEVEL_2)) {
             return 1;

@@ -4,15 +4,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import turtlelab.join.srv.Dns;
-import turtlelab.join.srv.DnsJavaResolver;
+import turtlelab.common.discovery.dns.Dns;
+import turtlelab.common.discovery.dns.DnsJavaResolver;
 import turtlelab.labctl.dns.DnsConsistencyCheck;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.room.Diagnostic;
+import turtlelab.labctl.lab.preflight.Diagnostic;
 
-/**
- * Doctor checks that a lab with DNS discovery bootstrapped as a single cluster.
- */
+/** Doctor checks that a lab with DNS discovery bootstrapped as a single cluster. */
 record DnsChecks(LiveLab lab) {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 

@@ -6,16 +6,12 @@ import java.util.List;
 import java.util.Map;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
-import turtlelab.labctl.lab.room.Diagnostic;
+import turtlelab.labctl.lab.preflight.Diagnostic;
 
-/**
- * A runner of all read-only checks of a lab and its machine.
- */
+/** A runner of all read-only checks of a lab and its machine. */
 public record Doctor(LiveLab lab, ProgramLocator programLocator, Map<String, String> environment) {
 
-    /**
- * Returns the findings in the order of the checks.
- */
+    /** Returns the findings in the order of the checks. */
     public List<Diagnostic> examine() {
         var findings = new ArrayList<Diagnostic>();
         findings.addAll(new MachineChecks(lab).findings());

@@ -10,11 +10,9 @@ import java.util.Optional;
 import turtlelab.drivers.Drivers;
 import turtlelab.drivers.local.LocalDriver;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.room.Diagnostic;
+import turtlelab.labctl.lab.preflight.Diagnostic;
 
-/**
- * Doctor checks that the driver's prerequisites are met and its network is free.
- */
+/** Doctor checks that the driver's prerequisites are met and its network is free. */
 record DriverChecks(LiveLab lab, Map<String, String> environment) {
 
     List<Diagnostic> findings() {
@@ -27,16 +25,18 @@ record DriverChecks(LiveLab lab, Map<String, String> environment) {
                 Drivers.unmetRequirement(driver, environment)
                         .map(lacking -> split(driver, lacking))
                         .orElseGet(
-                                () -> Diagnostic.ok("driver " + driver + ": its programs are installed")));
+                                () ->
+                                        Diagnostic.ok(
+                                                "driver "
+                                                        + driver
+                                                        + ": its programs are installed")));
         if (lab.folder().recorded().isEmpty() && !lab.driver().hasExternalNodes()) {
             findings.add(network());
         }
         return findings;
     }
 
-    /**
- * Drivers report in the form "problem: fix".
- */
+    /** Drivers report in the form "problem: fix". */
     private static Diagnostic split(String driver, String lacking) {
         int colon = lacking.lastIndexOf(": ");
         return colon < 0
@@ -54,8 +54,7 @@ record DriverChecks(LiveLab lab, Map<String, String> environment) {
                 .map(
                         link ->
                                 Diagnostic.problem(
-                                        "%s: already in use by interface %s"
-                                                .formatted(what, link),
+                                        "%s: already in use by interface %s".formatted(what, link),
                                         "take down the lab that has it, or choose other vm"
                                                 + " addresses in lab.yaml"))
                 .orElseGet(() -> Diagnostic.ok(what + " is free"));

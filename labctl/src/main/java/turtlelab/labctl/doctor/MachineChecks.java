@@ -4,14 +4,12 @@ import java.nio.file.Path;
 import java.util.List;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.room.AddressCheck;
-import turtlelab.labctl.lab.room.Diagnostic;
-import turtlelab.labctl.lab.room.ProcFields;
-import turtlelab.labctl.lab.room.ResourceCheck;
+import turtlelab.labctl.lab.preflight.AddressCheck;
+import turtlelab.labctl.lab.preflight.Diagnostic;
+import turtlelab.labctl.lab.preflight.ProcFields;
+import turtlelab.labctl.lab.preflight.ResourceCheck;
 
-/**
- * Doctor checks of the host's Java version, disk, memory and file descriptors.
- */
+/** Doctor checks of the host's Java version, disk, memory and file descriptors. */
 record MachineChecks(LiveLab lab) {
 
     private static final int MIN_JAVA = 25;
@@ -25,9 +23,7 @@ record MachineChecks(LiveLab lab) {
         return List.of(java(), resources.disk(idle), memory, files());
     }
 
-    /**
- * A running node already holds its resources.
- */
+    /** A running node already holds its resources. */
     private boolean runsHere(NodeSpec node) {
         return new AddressCheck(lab).isLocal(node) && lab.process(node).isPresent();
     }
@@ -38,8 +34,7 @@ record MachineChecks(LiveLab lab) {
                 ? Diagnostic.ok("Java " + version)
                 : Diagnostic.problem(
                         "Java " + version + " is too old",
-                        "install Java %d, or point TURTLE_JAVA_HOME at it"
-                                .formatted(MIN_JAVA));
+                        "install Java %d, or point TURTLE_JAVA_HOME at it".formatted(MIN_JAVA));
     }
 
     private static Diagnostic files() {

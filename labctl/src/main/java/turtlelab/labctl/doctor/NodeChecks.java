@@ -4,14 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.look.LabStatus;
-import turtlelab.labctl.lab.look.NodeReport;
-import turtlelab.labctl.lab.room.AddressCheck;
-import turtlelab.labctl.lab.room.Diagnostic;
-import turtlelab.labctl.lab.room.LeftoverDataCheck;
+import turtlelab.labctl.lab.preflight.AddressCheck;
+import turtlelab.labctl.lab.preflight.Diagnostic;
+import turtlelab.labctl.lab.preflight.LeftoverDataCheck;
+import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.NodeReport;
 
 /**
- * Doctor checks that each node's address is available and, once the lab exists, that the node is healthy.
+ * Doctor checks that each node's address is available and, once the lab exists, that the node is
+ * healthy.
  */
 record NodeChecks(LiveLab lab) {
 

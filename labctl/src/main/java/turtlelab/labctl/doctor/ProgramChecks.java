@@ -4,11 +4,9 @@ import java.util.List;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.ProgramLocator;
-import turtlelab.labctl.lab.room.Diagnostic;
+import turtlelab.labctl.lab.preflight.Diagnostic;
 
-/**
- * Doctor checks that the engine and the optional etcd tools are installed.
- */
+/** Doctor checks that the engine and the optional etcd tools are installed. */
 record ProgramChecks(Engine engine, ProgramLocator programLocator) {
 
     List<Diagnostic> findings() {
@@ -25,7 +23,8 @@ record ProgramChecks(Engine engine, ProgramLocator programLocator) {
     }
 
     private Diagnostic etcd() {
-        return programLocator.onPath("etcd")
+        return programLocator
+                .onPath("etcd")
                 .map(path -> Diagnostic.ok("etcd for comparison: " + path))
                 .orElseGet(
                         () ->
@@ -35,7 +34,8 @@ record ProgramChecks(Engine engine, ProgramLocator programLocator) {
     }
 
     private Diagnostic etcdctl() {
-        return programLocator.onPath("etcdctl")
+        return programLocator
+                .onPath("etcdctl")
                 .map(path -> Diagnostic.ok("etcdctl: " + path))
                 .orElseGet(
                         () ->

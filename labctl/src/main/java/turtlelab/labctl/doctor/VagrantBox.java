@@ -13,6 +13,7 @@ import turtlelab.labctl.lab.LiveLab;
 
 /**
  * The box that the VMs will boot, selected by the same rules as in the Vagrantfile.
+ *
  * @param name the box, or the release that the Packer image is based on
  * @param isPackerImage whether it is the Packer image
  */
@@ -25,16 +26,15 @@ record VagrantBox(String name, boolean isPackerImage) {
     private static final Pattern END_OF_LIFE =
             Pattern.compile("centos/[78]|generic/.*|bento/centos-[78].*|.*centos[-/]?stream-?8.*");
 
-    /**
- * Precedence: {@code LAB_BOX}, then the Packer image, then lab.yaml.
- */
+    /** Precedence: {@code LAB_BOX}, then the Packer image, then lab.yaml. */
     static VagrantBox of(LiveLab lab, Map<String, String> environment, String provider) {
         var named = environment.get("LAB_BOX");
         if (named != null) {
             return new VagrantBox(named, false);
         }
         var baked = lab.folder().path().resolveSibling("packer/output/metadata.json");
-        var image = Files.exists(baked) ? packerImage(baked, provider) : Optional.<VagrantBox>empty();
+        var image =
+                Files.exists(baked) ? packerImage(baked, provider) : Optional.<VagrantBox>empty();
         var box = lab.lab().box().toString();
         boolean isReplaced = box.equals(FORMER_DEFAULT) && !isArm();
         return image.orElse(new VagrantBox(isReplaced ? BoxSource.DEFAULT.toString() : box, false));
@@ -70,9 +70,7 @@ record VagrantBox(String name, boolean isPackerImage) {
         return END_OF_LIFE.matcher(name).matches();
     }
 
-    /**
- * The x86-64 microarchitecture level that it requires.
- */
+    /** The x86-64 microarchitecture level that it requires. */
     int level() {
         if (name.matches(".*centos[-/]?stream-?10.*")) {
             return 3;

@@ -10,19 +10,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
+import turtlelab.drivers.api.HostTools;
 import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.api.HostTools;
-import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.LocalShell;
+import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.vagrant.VagrantDriver;
 import turtlelab.drivers.vagrant.VagrantFolder;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.room.Diagnostic;
+import turtlelab.labctl.lab.preflight.Diagnostic;
 import turtlelab.labctl.render.SizeFormat;
 
 /**
  * Doctor checks of what the {@code vagrant} driver needs to create VMs, apart from its programs.
+ *
  * @param root the parent of {@code /proc} and {@code /etc}
  */
 record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
@@ -35,9 +36,7 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
 
     private static final Pattern VIRTUALBOX_WITHOUT_V3 = Pattern.compile("(?m)^([0-6]|7[.]0)[.]");
 
-    /**
- * The addresses that VirtualBox allows for host-only networks by default.
- */
+    /** The addresses that VirtualBox allows for host-only networks by default. */
     private static final Pattern HOST_ONLY = Pattern.compile("192\\.168\\.(5[6-9]|6[0-3])\\..*");
 
     List<Diagnostic> findings() {
@@ -60,9 +59,7 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
         return HostTools.findMissing(environment, program).isEmpty();
     }
 
-    /**
- * The provider that Vagrant will use.
- */
+    /** The provider that Vagrant will use. */
     private String chosenProvider() {
         var preferred =
                 environment.getOrDefault(
@@ -84,7 +81,8 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
         return has("virsh")
                 ? Diagnostic.ok("provider: libvirt (vagrant plugin list must show vagrant-libvirt)")
                 : Diagnostic.problem(
-                        "provider: neither VirtualBox (VBoxManage) nor libvirt (virsh) is installed",
+                        "provider: neither VirtualBox (VBoxManage) nor libvirt (virsh) is"
+                                + " installed",
                         "install VirtualBox, or apt install vagrant-libvirt libvirt-daemon-system");
     }
 
@@ -98,7 +96,8 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
             return chosenProvider().equals(VagrantBox.LIBVIRT)
                     ? Diagnostic.note("machines are emulated (LAB_ACCELERATION=none): slow", "")
                     : Diagnostic.problem(
-                            "LAB_ACCELERATION=none: %s cannot emulate machines".formatted(chosenProvider()),
+                            "LAB_ACCELERATION=none: %s cannot emulate machines"
+                                    .formatted(chosenProvider()),
                             "VAGRANT_DEFAULT_PROVIDER=libvirt");
         }
         if (!cpu.isKnown()) {
@@ -123,7 +122,8 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
         long needed = lab.lab().nodes().size() * Long.parseLong(requested) * MIB;
         var free = available();
         if (free.isEmpty()) {
-            return Diagnostic.note("machines need %s of memory".formatted(SizeFormat.of(needed)), "");
+            return Diagnostic.note(
+                    "machines need %s of memory".formatted(SizeFormat.of(needed)), "");
         }
         var what =
                 "memory: machines need %s, %s available"
@@ -199,9 +199,7 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
         }
     }
 
-    /**
- * The Vagrantfile requests an x86-64-v3 CPU, but old QEMU versions omit AVX.
- */
+    /** The Vagrantfile requests an x86-64-v3 CPU, but old QEMU versions omit AVX. */
     private Optional<Diagnostic> emulatedLevel(VagrantBox box) {
         if (box.level() < 3 || !has(QEMU)) {
             return Optional.empty();
@@ -230,8 +228,8 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
     }
 
     /**
- * VirtualBox allows few ranges for host-only networks; the host cannot reach any other network.
- */
+     * VirtualBox allows few ranges for host-only networks; the host cannot reach any other network.
+     */
     private Optional<Diagnostic> virtualBoxNetwork() {
         var address = lab.lab().nodes().getFirst().vm();
         if (!chosenProvider().equals(VagrantBox.VIRTUALBOX)) {

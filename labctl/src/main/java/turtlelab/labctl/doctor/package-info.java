@@ -1,6 +1,4 @@
-/**
- * Checks that diagnose why a lab cannot run on this machine and suggest a fix.
- */
+/** Checks that diagnose why a lab cannot run on this machine and suggest a fix. */
 @NullMarked
 package turtlelab.labctl.doctor;
 

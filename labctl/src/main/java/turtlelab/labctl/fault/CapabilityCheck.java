@@ -4,9 +4,7 @@ import turtlelab.drivers.api.DriverCapability;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.LiveLab;
 
-/**
- * A check that a lab's driver has the capability that a fault needs.
- */
+/** A check that a lab's driver has the capability that a fault needs. */
 final class CapabilityCheck {
 
     private CapabilityCheck() {}

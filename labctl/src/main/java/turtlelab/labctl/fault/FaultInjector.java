@@ -9,17 +9,19 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import turtlelab.common.base.Deadline;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.machine.MachineDriver;
-import turtlelab.join.base.Deadline;
-import turtlelab.labctl.fault.kind.Fault;
-import turtlelab.labctl.fault.kind.FaultKind;
-import turtlelab.labctl.fault.kind.FaultSpec;
+import turtlelab.labctl.fault.model.Fault;
+import turtlelab.labctl.fault.model.FaultKind;
+import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
- * A service that injects and heals the faults of a lab. A fault is in the {@link FaultStore} from before its first effect until it is fully undone, so a crash in between leaves no untracked fault. Only one thread per process may inject and heal.
+ * A service that injects and heals the faults of a lab. A fault is in the {@link FaultStore} from
+ * before its first effect until it is fully undone, so a crash in between leaves no untracked
+ * fault. Only one thread per process may inject and heal.
  */
 public final class FaultInjector {
 
@@ -39,9 +41,7 @@ public final class FaultInjector {
         this.processes = new ProcessFaults(lab, progress);
     }
 
-    /**
- * The active faults, oldest first, without the hidden ones.
- */
+    /** The active faults, oldest first, without the hidden ones. */
     public List<Fault> active() {
         return store.read().faults().stream()
                 .filter(it -> !it.hidden() && !processes.isUndone(it))
@@ -49,16 +49,16 @@ public final class FaultInjector {
     }
 
     /**
- * Injects a fault and returns once it is active.
- * @param force whether it may break the quorum; otherwise that throws {@link QuorumAtRiskException}
- */
+     * Injects a fault and returns once it is active.
+     *
+     * @param force whether it may break the quorum; otherwise that throws {@link
+     *     QuorumAtRiskException}
+     */
     public Fault add(FaultSpec spec, boolean force) throws InterruptedException {
         return add(spec, force, UnaryOperator.identity());
     }
 
-    /**
- * Injects a fault that is not listed, and is healed only when named.
- */
+    /** Injects a fault that is not listed, and is healed only when named. */
     public void addHidden(FaultSpec spec) throws InterruptedException {
         var _ = add(spec, true, Fault::hide);
     }
@@ -104,8 +104,9 @@ public final class FaultInjector {
     }
 
     /**
- * Removes a fault that the daemon could not apply; other partly applied faults stay until healed.
- */
+     * Removes a fault that the daemon could not apply; other partly applied faults stay until
+     * healed.
+     */
     private void rollBack(Fault fault) {
         if (fault.kind().needsDaemon()) {
             store.change(all -> all.filter(it -> it.id() != fault.id()));
@@ -128,16 +129,12 @@ public final class FaultInjector {
         }
     }
 
-    /**
- * Heals the expired faults. One that cannot be healed stays listed with the reason.
- */
+    /** Heals the expired faults. One that cannot be healed stays listed with the reason. */
     public void healExpired() throws InterruptedException {
         heal(_ -> false);
     }
 
-    /**
- * Heals the faults that this instance injected, even partly.
- */
+    /** Heals the faults that this instance injected, even partly. */
     public void healOwn() throws InterruptedException {
         heal(it -> own.contains(it.id()));
     }
@@ -168,7 +165,8 @@ public final class FaultInjector {
         }
         var ended = listed.stream().filter(which.or(Fault::hasHealError)).toList();
         // Replacing a node that the user has repaired would wipe it again.
-        var open = ended.stream().filter(it -> !it.hasHealError() || !processes.isUndone(it)).toList();
+        var open =
+                ended.stream().filter(it -> !it.hasHealError() || !processes.isUndone(it)).toList();
         awaitDaemon(
                 store.change(
                         all ->
@@ -209,7 +207,8 @@ public final class FaultInjector {
             throw new LabException(
                     LabException.Kind.UNAVAILABLE,
                     problem.isEmpty()
-                            ? "the lab's fault daemon does not respond: see " + lab.faultDaemon().log()
+                            ? "the lab's fault daemon does not respond: see "
+                                    + lab.faultDaemon().log()
                             : problem);
         }
     }

@@ -6,18 +6,17 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import turtlelab.common.base.Deadline;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.base.Deadline;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
- * An exclusive file lock for injecting and healing faults. It is released at the latest when its process exits.
+ * An exclusive file lock for injecting and healing faults. It is released at the latest when its
+ * process exits.
  */
 record FaultLock(FileChannel lock) implements AutoCloseable {
 
-    /**
- * Healing may have to wait for a machine to boot.
- */
+    /** Healing may have to wait for a machine to boot. */
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     static FaultLock acquire(LiveLab lab) throws InterruptedException {

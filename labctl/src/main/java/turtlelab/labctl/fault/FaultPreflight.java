@@ -7,30 +7,29 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import turtlelab.common.base.Deadline;
+import turtlelab.common.base.InParallel;
+import turtlelab.common.quorum.Voters;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.base.Deadline;
-import turtlelab.join.base.InParallel;
-import turtlelab.join.quorum.Voters;
 import turtlelab.labctl.client.NodeStatus;
-import turtlelab.labctl.fault.kind.TargetResolver;
-import turtlelab.labctl.fault.kind.EffectiveFaults;
-import turtlelab.labctl.fault.kind.Fault;
-import turtlelab.labctl.fault.kind.FaultKind;
-import turtlelab.labctl.fault.kind.FaultSpec;
+import turtlelab.labctl.fault.model.EffectiveFaults;
+import turtlelab.labctl.fault.model.Fault;
+import turtlelab.labctl.fault.model.FaultKind;
+import turtlelab.labctl.fault.model.FaultSpec;
+import turtlelab.labctl.fault.model.TargetResolver;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.look.LabMembership;
+import turtlelab.labctl.lab.status.LabMembership;
 
 /**
- * The checks before a fault is injected: which nodes its roles refer to, and whether a quorum remains.
+ * The checks before a fault is injected: which nodes its roles refer to, and whether a quorum
+ * remains.
  */
 record FaultPreflight(LiveLab lab, EffectiveFaults active) {
 
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(20);
 
-    /**
- * Only members get roles. Running voters without a fault come first.
- */
+    /** Only members get roles. Running voters without a fault come first. */
     TargetResolver resolver(FaultSpec spec) throws InterruptedException {
         var names = lab.lab().nodes().stream().map(NodeSpec::name);
         if (!spec.needsLeader()) {
@@ -55,9 +54,7 @@ record FaultPreflight(LiveLab lab, EffectiveFaults active) {
                         .toList());
     }
 
-    /**
- * Uses the status call, which unlike a health check does not block on isolated nodes.
- */
+    /** Uses the status call, which unlike a health check does not block on isolated nodes. */
     private String leader(List<String> running) throws InterruptedException {
         for (var deadline = Deadline.in(ELECTION_TIMEOUT, lab.time());
                 !running.isEmpty() && !deadline.isOver(); ) {
@@ -83,8 +80,9 @@ record FaultPreflight(LiveLab lab, EffectiveFaults active) {
     }
 
     /**
- * A fault that damages data is refused even if quorum is already lost, since healing cannot restore the data.
- */
+     * A fault that damages data is refused even if quorum is already lost, since healing cannot
+     * restore the data.
+     */
     void checkQuorum(Fault fault) throws InterruptedException {
         var nodes = running().stream().map(lab.lab()::node).toList();
         var membership = newestMembership(nodes);
@@ -99,7 +97,8 @@ record FaultPreflight(LiveLab lab, EffectiveFaults active) {
         boolean damages = fault.kind().effect() == FaultKind.Effect.DAMAGE;
         if (left < quorum && (damages || active.largestGroup(running) >= quorum)) {
             throw new QuorumAtRiskException(
-                    ("%s would break the quorum: %d of %d voters would stay connected, and writes need %d.%s")
+                    ("%s would break the quorum: %d of %d voters would stay connected, and writes"
+                                    + " need %d.%s")
                             .formatted(
                                     fault.words(),
                                     left,
@@ -135,7 +134,8 @@ record FaultPreflight(LiveLab lab, EffectiveFaults active) {
                                         .filter(
                                                 it ->
                                                         !it.paused()
-                                                                || active.throttleRatio(node.name()) > 0)
+                                                                || active.throttleRatio(node.name())
+                                                                        > 0)
                                         .isPresent())
                 .map(NodeSpec::name)
                 .toList();

@@ -11,14 +11,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import turtlelab.common.text.AtomicFile;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.text.AtomicFile;
-import turtlelab.labctl.fault.kind.EffectiveFaults;
-import turtlelab.labctl.fault.kind.Fault;
+import turtlelab.labctl.fault.model.EffectiveFaults;
+import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.lab.FaultDaemonProcess;
 
 /**
- * The file of a lab's desired faults, shared by all labctl processes and the fault daemon, and the daemon's acknowledgement of it.
+ * The file of a lab's desired faults, shared by all labctl processes and the fault daemon, and the
+ * daemon's acknowledgement of it.
  */
 public final class FaultStore {
 
@@ -28,16 +29,18 @@ public final class FaultStore {
     private final Path ack;
 
     /**
- * The contents of the file.
- * @param edition the version, incremented on each change
- * @param lastId the highest fault ID so far; IDs are never reused
- */
+     * The contents of the file.
+     *
+     * @param edition the version, incremented on each change
+     * @param lastId the highest fault ID so far; IDs are never reused
+     */
     public record Contents(long edition, int lastId, List<Fault> faults) {}
 
     /**
- * The fault daemon's acknowledgement of a version.
- * @param problem the error that it keeps retrying; empty if everything is applied
- */
+     * The fault daemon's acknowledgement of a version.
+     *
+     * @param problem the error that it keeps retrying; empty if everything is applied
+     */
     public record Ack(long edition, String problem) {}
 
     public FaultStore(FaultDaemonProcess daemon) {
@@ -45,16 +48,12 @@ public final class FaultStore {
         ack = daemon.path().resolve("receipt.json");
     }
 
-    /**
- * Wall-clock time in milliseconds, the only clock that all readers of the file share.
- */
+    /** Wall-clock time in milliseconds, the only clock that all readers of the file share. */
     public static long now() {
         return Instant.now().toEpochMilli();
     }
 
-    /**
- * The combined effect of the faults now.
- */
+    /** The combined effect of the faults now. */
     public EffectiveFaults effective() {
         return new EffectiveFaults(read().faults(), now());
     }
@@ -67,9 +66,7 @@ public final class FaultStore {
         return read().faults().stream().anyMatch(it -> it.isDueAt(now()));
     }
 
-    /**
- * Updates the faults and returns the new version. The caller must hold the fault lock.
- */
+    /** Updates the faults and returns the new version. The caller must hold the fault lock. */
     long change(UnaryOperator<Stream<Fault>> change) {
         var old = read();
         var faults = change.apply(old.faults().stream()).toList();

@@ -1,11 +1,11 @@
 package turtlelab.labctl.fault;
 
 import java.io.IOException;
+import turtlelab.common.labcontrol.LabSocket;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.CommandFailedException;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.hardship.LabSocket;
+import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.labctl.lab.LiveLab;
 
 /** A client of a turtled's lab control socket, on this host or on the node's machine. */

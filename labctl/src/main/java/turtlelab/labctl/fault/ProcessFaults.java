@@ -9,29 +9,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import turtlelab.common.base.Deadline;
+import turtlelab.common.base.InParallel;
+import turtlelab.common.labcontrol.LabSocket;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.base.Deadline;
-import turtlelab.join.base.InParallel;
-import turtlelab.join.hardship.LabSocket;
-import turtlelab.labctl.fault.kind.EffectiveFaults;
-import turtlelab.labctl.fault.kind.Fault;
-import turtlelab.labctl.fault.kind.FaultKind;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.labctl.fault.model.EffectiveFaults;
+import turtlelab.labctl.fault.model.Fault;
+import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Signal;
 import turtlelab.labctl.lab.action.ReplaceAction;
 import turtlelab.labctl.lab.action.StartAction;
 import turtlelab.labctl.render.ProgressReporter;
 
-/**
- * The one-time actions on processes and files when a fault is injected and when it is healed.
- */
+/** The one-time actions on processes and files when a fault is injected and when it is healed. */
 record ProcessFaults(LiveLab lab, ProgressReporter progress) {
 
-    /**
- * A node whose disk has just failed takes a moment to exit.
- */
+    /** A node whose disk has just failed takes a moment to exit. */
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(1);
 
     void inject(Fault fault) throws InterruptedException {
@@ -68,7 +64,9 @@ record ProcessFaults(LiveLab lab, ProgressReporter progress) {
                 case WIPE ->
                         lab.driver()
                                 .shell(node)
-                                .expect(ShellCommand.of("rm", "-rf", data.resolve("member").toString()));
+                                .expect(
+                                        ShellCommand.of(
+                                                "rm", "-rf", data.resolve("member").toString()));
                 case FLIP_BYTE -> new WalCorruptor(data).flipByte();
                 case CUT_TAIL -> new WalCorruptor(data).cutTail();
                 default -> {}
@@ -83,7 +81,8 @@ record ProcessFaults(LiveLab lab, ProgressReporter progress) {
      *
      * @return the faults that are not healed, each with the reason
      */
-    Map<Fault, LabException> undo(List<Fault> ended, EffectiveFaults rest) throws InterruptedException {
+    Map<Fault, LabException> undo(List<Fault> ended, EffectiveFaults rest)
+            throws InterruptedException {
         var failures = new HashMap<Fault, LabException>();
         try {
             resumeOrRestart(ended, rest);
@@ -110,7 +109,8 @@ record ProcessFaults(LiveLab lab, ProgressReporter progress) {
         faults.forEach(it -> failures.put(it, failure));
     }
 
-    private void resumeOrRestart(List<Fault> ended, EffectiveFaults rest) throws InterruptedException {
+    private void resumeOrRestart(List<Fault> ended, EffectiveFaults rest)
+            throws InterruptedException {
         for (var node : releasedNodes(ended, rest, it -> it.effect() == FaultKind.Effect.SUSPEND)) {
             new PauseFault(lab, node).heal();
         }
@@ -128,9 +128,7 @@ record ProcessFaults(LiveLab lab, ProgressReporter progress) {
         }
     }
 
-    /**
- * A node that lost its votes or log entries must not vote, so it rejoins as a new member.
- */
+    /** A node that lost its votes or log entries must not vote, so it rejoins as a new member. */
     private void replace(List<NodeSpec> nodes, EffectiveFaults rest) throws InterruptedException {
         for (var node : nodes) {
             for (var other : rest.faults()) {
@@ -181,7 +179,8 @@ record ProcessFaults(LiveLab lab, ProgressReporter progress) {
         return lab.driver().requestTimeout().multipliedBy(30);
     }
 
-    private List<NodeSpec> releasedNodes(List<Fault> ended, EffectiveFaults rest, Predicate<FaultKind> kinds) {
+    private List<NodeSpec> releasedNodes(
+            List<Fault> ended, EffectiveFaults rest, Predicate<FaultKind> kinds) {
         var held = rest.nodes(kinds);
         var names =
                 ended.stream()

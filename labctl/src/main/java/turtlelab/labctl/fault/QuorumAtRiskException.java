@@ -2,9 +2,7 @@ package turtlelab.labctl.fault;
 
 import turtlelab.drivers.exec.LabException;
 
-/**
- * An exception for a fault that was refused because it would leave no quorum.
- */
+/** An exception for a fault that was refused because it would leave no quorum. */
 public final class QuorumAtRiskException extends LabException {
     private static final long serialVersionUID = 1;
 

@@ -4,44 +4,48 @@ import java.util.Optional;
 import turtlelab.drivers.api.DriverCapability;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.fault.kind.TargetResolver;
-import turtlelab.labctl.fault.kind.FaultKind;
-import turtlelab.labctl.fault.kind.FaultSpec;
+import turtlelab.labctl.fault.model.FaultKind;
+import turtlelab.labctl.fault.model.FaultSpec;
+import turtlelab.labctl.fault.model.TargetResolver;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.RelayMode;
 
-/**
- * The faults that a lab's driver and engine support.
- */
+/** The faults that a lab's driver and engine support. */
 public record SupportedFaults(LiveLab lab) {
 
-    /**
- * A phrase that names where a fault kind is supported.
- */
+    /** A phrase that names where a fault kind is supported. */
     public static String supportedBy(FaultKind kind) {
         return switch (kind.effect()) {
             case DROP -> "every driver, but docker only as root and with nft";
             case RELAY ->
-                    kind == FaultKind.DELAY ? "every driver but docker" : "the drivers local and netns";
+                    kind == FaultKind.DELAY
+                            ? "every driver but docker"
+                            : "the drivers local and netns";
             case CONTROL_SOCKET -> "the engine turtled";
-            case DAMAGE -> kind == FaultKind.WIPE ? "every lab" : "the drivers local, netns and docker";
+            case DAMAGE ->
+                    kind == FaultKind.WIPE ? "every lab" : "the drivers local, netns and docker";
             case DNS -> "`labctl dns serve` of this lab";
-            case TERMINATE, SUSPEND -> kind == FaultKind.POWER_LOSS ? "the engine turtled" : "every lab";
+            case TERMINATE, SUSPEND ->
+                    kind == FaultKind.POWER_LOSS ? "the engine turtled" : "every lab";
         };
     }
 
     public boolean supports(FaultKind kind) {
         return switch (kind.effect()) {
             case DROP -> hasFirewall() || has(DriverCapability.RELAY);
-            case RELAY -> has(DriverCapability.RELAY) || (kind == FaultKind.DELAY && has(DriverCapability.NETEM));
+            case RELAY ->
+                    has(DriverCapability.RELAY)
+                            || (kind == FaultKind.DELAY && has(DriverCapability.NETEM));
             case TERMINATE ->
                     has(DriverCapability.KILL)
-                            && (kind != FaultKind.POWER_LOSS || lab.lab().engine() == Engine.TURTLED);
+                            && (kind != FaultKind.POWER_LOSS
+                                    || lab.lab().engine() == Engine.TURTLED);
             case SUSPEND -> has(DriverCapability.PAUSE);
             case CONTROL_SOCKET -> lab.lab().engine() == Engine.TURTLED;
             case DAMAGE ->
-                    kind == FaultKind.WIPE || lab.lab().nodes().stream().allMatch(lab::hasLocalFiles);
+                    kind == FaultKind.WIPE
+                            || lab.lab().nodes().stream().allMatch(lab::hasLocalFiles);
             case DNS -> true;
         };
     }
@@ -50,9 +54,7 @@ public record SupportedFaults(LiveLab lab) {
         return has(DriverCapability.FIREWALL);
     }
 
-    /**
- * Why the running lab does not support this fault, and what would.
- */
+    /** Why the running lab does not support this fault, and what would. */
     public Optional<String> unsupportedReason(FaultSpec spec) {
         var kind = spec.kind();
         if (!supports(kind)) {
@@ -70,7 +72,11 @@ public record SupportedFaults(LiveLab lab) {
                         : kind.isLinkFault() && !hasFirewall();
         var needed = spec.affectsClients() ? RelayMode.ALL : RelayMode.PEERS;
         return lab.lab().nodes().stream()
-                .filter(node -> byRelay && lab.faultDaemon().relayModeOf(node).compareTo(needed) < 0)
+                .filter(
+                        node ->
+                                byRelay
+                                        && lab.faultDaemon().relayModeOf(node).compareTo(needed)
+                                                < 0)
                 .findFirst()
                 .map(
                         node ->
@@ -83,10 +89,11 @@ public record SupportedFaults(LiveLab lab) {
     }
 
     /**
- * Throws a {@link LabException} if the spec is invalid or unsupported regardless of who leads.
- */
+     * Throws a {@link LabException} if the spec is invalid or unsupported regardless of who leads.
+     */
     public void require(FaultSpec spec) {
-        new TargetResolver(lab.lab().nodes().stream().map(NodeSpec::name).toList()).checkNames(spec);
+        new TargetResolver(lab.lab().nodes().stream().map(NodeSpec::name).toList())
+                .checkNames(spec);
         var unsupportedReason = unsupportedReason(spec);
         if (unsupportedReason.isPresent()) {
             throw new LabException(LabException.Kind.REFUSED, unsupportedReason.get());

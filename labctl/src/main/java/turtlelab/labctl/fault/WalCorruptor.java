@@ -8,16 +8,15 @@ import java.nio.file.Path;
 import java.util.Comparator;
 
 /**
- * A tool that corrupts the newest WAL segment of a stopped node. Both engines pad it with zeros after the last record.
+ * A tool that corrupts the newest WAL segment of a stopped node. Both engines pad it with zeros
+ * after the last record.
  */
 record WalCorruptor(Path data) {
 
     private static final int TAIL = 16;
     private static final int BLOCK = 1 << 16;
 
-    /**
- * Flips a byte in the middle, where it cannot be mistaken for a torn write.
- */
+    /** Flips a byte in the middle, where it cannot be mistaken for a torn write. */
     void flipByte() throws IOException {
         try (var log = newest()) {
             long offset = Math.max(0, end(log, end(log, log.length()) / 2) - 1); // not in padding
@@ -28,9 +27,7 @@ record WalCorruptor(Path data) {
         }
     }
 
-    /**
- * Simulates a torn last write.
- */
+    /** Simulates a torn last write. */
     void cutTail() throws IOException {
         try (var log = newest()) {
             log.seek(Math.max(0, end(log, log.length()) - TAIL));
@@ -50,9 +47,7 @@ record WalCorruptor(Path data) {
         }
     }
 
-    /**
- * The offset after the last non-zero byte before the given offset.
- */
+    /** The offset after the last non-zero byte before the given offset. */
     private static long end(RandomAccessFile log, long before) throws IOException {
         var block = new byte[BLOCK];
         for (long to = before; to > 0; to -= BLOCK) {

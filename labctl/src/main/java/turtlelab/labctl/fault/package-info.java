@@ -1,6 +1,4 @@
-/**
- * Injection and healing of faults on a lab's nodes.
- */
+/** Injection and healing of faults on a lab's nodes. */
 @NullMarked
 package turtlelab.labctl.fault;
 

@@ -6,25 +6,24 @@ import turtlelab.classroom.incident.Incident;
 import turtlelab.classroom.incident.IncidentAttempt;
 import turtlelab.drivers.local.LocalDriver;
 import turtlelab.labctl.fault.FaultStore;
-import turtlelab.labctl.incident.plot.IncidentScenario;
-import turtlelab.labctl.incident.plot.IncidentContext;
-import turtlelab.labctl.incident.plot.ScenarioSetup;
-import turtlelab.labctl.incident.plot.LabctlInvoker;
-import turtlelab.labctl.incident.shop.CanaryProcess;
+import turtlelab.labctl.incident.canary.CanaryProcess;
+import turtlelab.labctl.incident.scenario.IncidentContext;
+import turtlelab.labctl.incident.scenario.IncidentScenario;
+import turtlelab.labctl.incident.scenario.LabctlInvoker;
+import turtlelab.labctl.incident.scenario.ScenarioSetup;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.setting.LabSettings;
 
-/**
- * A launcher that sets up an incident in a new lab of three local turtled processes.
- */
+/** A launcher that sets up an incident in a new lab of three local turtled processes. */
 public record IncidentLauncher(LiveLab planned, LabctlInvoker labctl, RandomGenerator random) {
 
     /**
- * Returns once the symptoms are visible and the timer has started.
- * @param blind whether to hide the incident's name
- */
+     * Returns once the symptoms are visible and the timer has started.
+     *
+     * @param blind whether to hide the incident's name
+     */
     public void start(Incident incident, boolean blind, ProgressReporter progress)
             throws InterruptedException {
         var store = new IncidentStore(planned.folder());
@@ -33,8 +32,12 @@ public record IncidentLauncher(LiveLab planned, LabctlInvoker labctl, RandomGene
         try {
             progress.note("Creating three turtles and setting up the incident.");
             var context = setUp(IncidentScenario.of(incident.name()), store, progress);
-            new CanaryProcess(planned.folder()).ensureRunning(store.path(), context.other().name(), IncidentSession.MAX_DURATION);
-            var attempt = new IncidentAttempt(incident.name(), context.roles(), blind, FaultStore.now(), List.of());
+            new CanaryProcess(planned.folder())
+                    .ensureRunning(
+                            store.path(), context.other().name(), IncidentSession.MAX_DURATION);
+            var attempt =
+                    new IncidentAttempt(
+                            incident.name(), context.roles(), blind, FaultStore.now(), List.of());
             store.commands().enable();
             store.save(attempt);
         } finally {
@@ -45,7 +48,9 @@ public record IncidentLauncher(LiveLab planned, LabctlInvoker labctl, RandomGene
         }
     }
 
-    private IncidentContext setUp(IncidentScenario scenario, IncidentStore store, ProgressReporter progress) throws InterruptedException {
+    private IncidentContext setUp(
+            IncidentScenario scenario, IncidentStore store, ProgressReporter progress)
+            throws InterruptedException {
         var lab =
                 planned.lab()
                         .withDriver(LocalDriver.NAME)

@@ -7,33 +7,27 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import turtlelab.classroom.incident.AttemptRecord;
-import turtlelab.classroom.incident.Outage;
 import turtlelab.classroom.incident.IncidentAttempt;
 import turtlelab.classroom.incident.IncidentStep;
-import turtlelab.join.base.Deadline;
-import turtlelab.join.text.Printable;
+import turtlelab.classroom.incident.Outage;
+import turtlelab.common.base.Deadline;
+import turtlelab.common.text.Printable;
 import turtlelab.labctl.fault.FaultStore;
-import turtlelab.labctl.incident.plot.IncidentScenario;
-import turtlelab.labctl.incident.plot.IncidentContext;
-import turtlelab.labctl.incident.plot.LabctlInvoker;
-import turtlelab.labctl.incident.shop.PriceCache;
-import turtlelab.labctl.incident.shop.OrderLog;
-import turtlelab.labctl.incident.shop.ShopOrder;
-import turtlelab.labctl.incident.shop.CanaryProcess;
+import turtlelab.labctl.incident.canary.CanaryProcess;
+import turtlelab.labctl.incident.canary.OrderLog;
+import turtlelab.labctl.incident.canary.PriceCache;
+import turtlelab.labctl.incident.canary.ShopOrder;
+import turtlelab.labctl.incident.scenario.IncidentContext;
+import turtlelab.labctl.incident.scenario.IncidentScenario;
+import turtlelab.labctl.incident.scenario.LabctlInvoker;
 import turtlelab.labctl.lab.LiveLab;
 
-/**
- * A session of an open incident, with the operations available to the learner.
- */
+/** A session of an open incident, with the operations available to the learner. */
 public final class IncidentSession {
-    /**
- * How long the canary runs and downtime is counted.
- */
+    /** How long the canary runs and downtime is counted. */
     static final Duration MAX_DURATION = Duration.ofHours(1);
 
-    /**
- * The lifetime of a canary that is needed again after that.
- */
+    /** The lifetime of a canary that is needed again after that. */
     private static final Duration MIN_CANARY_LIFETIME = Duration.ofMinutes(1);
 
     private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(45);
@@ -41,9 +35,7 @@ public final class IncidentSession {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     private static final int MAX_STEPS = 1_000;
 
-    /**
- * Attempts per solution command, which may run into an election.
- */
+    /** Attempts per solution command, which may run into an election. */
     private static final int MAX_ATTEMPTS = 2;
 
     private static final String GONE =
@@ -53,29 +45,34 @@ public final class IncidentSession {
     private final Supplier<Optional<LiveLab>> lab;
     private IncidentAttempt attempt;
 
-    private IncidentSession(IncidentStore store, Supplier<Optional<LiveLab>> lab, IncidentAttempt attempt) {
+    private IncidentSession(
+            IncidentStore store, Supplier<Optional<LiveLab>> lab, IncidentAttempt attempt) {
         this.store = store;
         this.lab = lab;
         this.attempt = attempt;
     }
 
     /**
- * The session of the open incident, if any.
- * @param lab supplies the lab that currently exists
- */
-    public static Optional<IncidentSession> of(IncidentStore store, Supplier<Optional<LiveLab>> lab) {
+     * The session of the open incident, if any.
+     *
+     * @param lab supplies the lab that currently exists
+     */
+    public static Optional<IncidentSession> of(
+            IncidentStore store, Supplier<Optional<LiveLab>> lab) {
         return store.open().map(it -> new IncidentSession(store, lab, it));
     }
 
-    /**
- * The current report.
- */
+    /** The current report. */
     public AttemptRecord report() {
         long millis = Math.max(0, FaultStore.now() - attempt.began());
-        var acknowledged = orderLog().orders().stream().map(it -> it.at() - attempt.began()).toList();
+        var acknowledged =
+                orderLog().orders().stream().map(it -> it.at() - attempt.began()).toList();
         var steps =
                 store.commands().entries().stream()
-                        .map(it -> new IncidentStep(it.at() - attempt.began(), it.words(), it.exit()))
+                        .map(
+                                it ->
+                                        new IncidentStep(
+                                                it.at() - attempt.began(), it.words(), it.exit()))
                         .filter(it -> it.at() >= 0 && !it.asksThePager())
                         .limit(MAX_STEPS)
                         .toList();
@@ -83,9 +80,7 @@ public final class IncidentSession {
         return new AttemptRecord(attempt, millis, outages, steps, AttemptRecord.State.OPEN, 0);
     }
 
-    /**
- * The shop's view, as sentences. Restarts a dead canary in the incident's own lab.
- */
+    /** The shop's view, as sentences. Restarts a dead canary in the incident's own lab. */
     public List<String> symptoms() throws InterruptedException {
         if (store.isOpenInThisLab() && remaining().isPositive()) {
             ensureCanary();
@@ -97,7 +92,9 @@ public final class IncidentSession {
             symptoms.add(
                     "The last order was acknowledged %d s ago, by %s, and took %d ms."
                             .formatted(
-                                    (FaultStore.now() - last.at()) / 1000, last.node(), last.millis()));
+                                    (FaultStore.now() - last.at()) / 1000,
+                                    last.node(),
+                                    last.millis()));
         }
         var cache = new PriceCache(store.path()).state();
         var price = "The shop sells at %s, and has seen revision %d.";
@@ -110,17 +107,13 @@ public final class IncidentSession {
         return Printable.line(text.substring(0, Math.min(text.length(), 40)));
     }
 
-    /**
- * Reveals the next hint, if any; returns all hints revealed so far.
- */
+    /** Reveals the next hint, if any; returns all hints revealed so far. */
     public List<String> hint() {
         save(attempt.hinted(FaultStore.now()));
         return attempt.hints();
     }
 
-    /**
- * Closes the incident if it is repaired; otherwise returns a sentence that says why not.
- */
+    /** Closes the incident if it is repaired; otherwise returns a sentence that says why not. */
     public Optional<String> finish() throws InterruptedException {
         var found = checkRepair(RECHECK_TIMEOUT);
         if (found.isPassed()) {
@@ -130,24 +123,29 @@ public final class IncidentSession {
         var sentence = found.message(orderLog().file());
         long excusedUntil = IncidentScenario.of(attempt.name()).losesOrders() ? attempt.began() : 0;
         boolean isOwnLoss = found.lost().stream().anyMatch(it -> it.at() > excusedUntil);
-        save(attempt.with(isOwnLoss ? IncidentAttempt.Kind.LOSS : IncidentAttempt.Kind.TOO_EARLY, sentence, FaultStore.now()));
+        save(
+                attempt.with(
+                        isOwnLoss ? IncidentAttempt.Kind.LOSS : IncidentAttempt.Kind.TOO_EARLY,
+                        sentence,
+                        FaultStore.now()));
         return Optional.of(sentence);
     }
 
     /**
- * Closes the incident in its current state. A repair that lost writes still counts as a repair.
- */
+     * Closes the incident in its current state. A repair that lost writes still counts as a repair.
+     */
     public AttemptRecord giveUp() throws InterruptedException {
         var found = checkRepair(Duration.ZERO);
-        var state = found.problem().isEmpty() ? AttemptRecord.State.REPAIRED : AttemptRecord.State.GIVEN_UP;
+        var state =
+                found.problem().isEmpty()
+                        ? AttemptRecord.State.REPAIRED
+                        : AttemptRecord.State.GIVEN_UP;
         var report = report().ended(state, found.lost().size());
         store.close(report);
         return report;
     }
 
-    /**
- * Runs the solution, which forfeits the points; returns what is still wrong afterwards.
- */
+    /** Runs the solution, which forfeits the points; returns what is still wrong afterwards. */
     public Optional<String> solve(LabctlInvoker labctl) throws InterruptedException {
         var context = context();
         if (context.isPresent()) {
@@ -164,9 +162,7 @@ public final class IncidentSession {
         return found.isPassed() ? Optional.empty() : Optional.of(found.message(orderLog().file()));
     }
 
-    /**
- * Repeats the check until it finds no problem or times out, since a repair takes a moment.
- */
+    /** Repeats the check until it finds no problem or times out, since a repair takes a moment. */
     private RepairCheck checkRepair(Duration timeout) throws InterruptedException {
         var context = context();
         if (context.isEmpty()) {
@@ -187,14 +183,16 @@ public final class IncidentSession {
     private void ensureCanary() throws InterruptedException {
         var context = context();
         if (context.isPresent()) {
-            var lifetime = remaining().compareTo(MIN_CANARY_LIFETIME) > 0 ? remaining() : MIN_CANARY_LIFETIME;
-            new CanaryProcess(store.folder()).ensureRunning(store.path(), context.get().other().name(), lifetime);
+            var lifetime =
+                    remaining().compareTo(MIN_CANARY_LIFETIME) > 0
+                            ? remaining()
+                            : MIN_CANARY_LIFETIME;
+            new CanaryProcess(store.folder())
+                    .ensureRunning(store.path(), context.get().other().name(), lifetime);
         }
     }
 
-    /**
- * True also for a lab restored from a snapshot of the incident's lab.
- */
+    /** True also for a lab restored from a snapshot of the incident's lab. */
     private static boolean hasShop(IncidentContext context) {
         return context.store(context.other()).count(ShopOrder.PREFIX).orElse(0L) > 0;
     }

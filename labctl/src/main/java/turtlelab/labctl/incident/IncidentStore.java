@@ -9,16 +9,17 @@ import java.nio.file.Path;
 import java.util.Optional;
 import turtlelab.classroom.incident.AttemptRecord;
 import turtlelab.classroom.incident.IncidentAttempt;
-import turtlelab.drivers.exec.LabException;
+import turtlelab.common.text.AtomicFile;
 import turtlelab.drivers.exec.FileTree;
-import turtlelab.join.text.AtomicFile;
-import turtlelab.labctl.incident.shop.CanaryProcess;
-import turtlelab.labctl.incident.shop.SharedFile;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.incident.canary.CanaryProcess;
+import turtlelab.labctl.incident.canary.SharedFile;
+import turtlelab.labctl.lab.CommandLog;
 import turtlelab.labctl.lab.LabFolder;
-import turtlelab.labctl.lab.commands.CommandLog;
 
 /**
- * The stored state of a lab's incident. An open incident is in {@code incident.d} and survives {@code down}, so that a new lab does not resolve it; the last closed one is deleted with the lab.
+ * The stored state of a lab's incident. An open incident is in {@code incident.d} and survives
+ * {@code down}, so that a new lab does not resolve it; the last closed one is deleted with the lab.
  */
 public final class IncidentStore {
     private static final String LAST = "incident.json";
@@ -34,9 +35,7 @@ public final class IncidentStore {
         return folder;
     }
 
-    /**
- * The directory of an open incident, which also holds the shop's order log and cache.
- */
+    /** The directory of an open incident, which also holds the shop's order log and cache. */
     Path path() {
         return folder.path().resolve("incident.d");
     }
@@ -45,16 +44,12 @@ public final class IncidentStore {
         return new CommandLog(folder, "incident");
     }
 
-    /**
- * Whether an incident is open, even if its lab is gone.
- */
+    /** Whether an incident is open, even if its lab is gone. */
     public boolean isOpen() {
         return Files.exists(file());
     }
 
-    /**
- * Whether an incident is open and this is the lab that it was set up in.
- */
+    /** Whether an incident is open and this is the lab that it was set up in. */
     public boolean isOpenInThisLab() {
         return isOpen() && ownsLab();
     }
@@ -67,16 +62,12 @@ public final class IncidentStore {
         return SharedFile.read(file()).map(it -> parse(it, IncidentAttempt.class));
     }
 
-    /**
- * The last incident that was closed in this lab.
- */
+    /** The last incident that was closed in this lab. */
     public Optional<AttemptRecord> last() {
         return folder.saved(LAST).map(it -> parse(it, AttemptRecord.class));
     }
 
-    /**
- * Creates the directory for a new incident.
- */
+    /** Creates the directory for a new incident. */
     void prepare() {
         try {
             Files.createDirectories(path());
@@ -102,9 +93,7 @@ public final class IncidentStore {
         discard();
     }
 
-    /**
- * Stops the canary, and deletes the open incident or the remains of a failed start.
- */
+    /** Stops the canary, and deletes the open incident or the remains of a failed start. */
     public void discard() throws InterruptedException {
         if (Files.exists(path())) {
             new CanaryProcess(folder).stop();

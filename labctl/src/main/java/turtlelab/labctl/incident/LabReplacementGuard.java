@@ -2,19 +2,15 @@ package turtlelab.labctl.incident;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import turtlelab.join.base.InParallel;
+import turtlelab.common.base.InParallel;
 import turtlelab.labctl.client.NodeClient;
-import turtlelab.labctl.incident.shop.ShopOrder;
-import turtlelab.labctl.incident.shop.ShopStore;
+import turtlelab.labctl.incident.canary.ShopOrder;
+import turtlelab.labctl.incident.canary.ShopStore;
 import turtlelab.labctl.lab.LiveLab;
 
-/**
- * A check of what the user would lose if the existing lab were replaced.
- */
+/** A check of what the user would lose if the existing lab were replaced. */
 public record LabReplacementGuard(LiveLab lab) {
-    /**
- * A phrase that says why the lab should be kept; empty if it holds nothing of value.
- */
+    /** A phrase that says why the lab should be kept; empty if it holds nothing of value. */
     public Optional<String> reasonToKeep() throws InterruptedException {
         var incidents = new IncidentStore(lab.folder());
         if (incidents.isOpenInThisLab()) {
@@ -25,8 +21,7 @@ public record LabReplacementGuard(LiveLab lab) {
         }
         boolean isShop = incidents.ownsLab();
         var counts =
-                InParallel.map(lab.lab().nodes(), it -> userKeys(lab.client(it), isShop))
-                        .stream()
+                InParallel.map(lab.lab().nodes(), it -> userKeys(lab.client(it), isShop)).stream()
                         .flatMap(Optional::stream)
                         .toList();
         if (counts.isEmpty()) {
@@ -38,9 +33,7 @@ public record LabReplacementGuard(LiveLab lab) {
                 .map(_ -> "this lab holds keys of yours");
     }
 
-    /**
- * Counts the total first, so that a concurrent order is not mistaken for a user's key.
- */
+    /** Counts the total first, so that a concurrent order is not mistaken for a user's key. */
     private static Optional<Long> userKeys(NodeClient node, boolean isShop) {
         var store = new ShopStore(node);
         var all = store.count("");
@@ -52,7 +45,12 @@ public record LabReplacementGuard(LiveLab lab) {
         long ofV2 =
                 node.v2("/").toOptional().stream()
                         .flatMap(it -> it.path("node").path("nodes").valueStream())
-                        .filter(it -> !(isShop && it.path("key").asText().equals(ShopStore.SESSIONS)))
+                        .filter(
+                                it ->
+                                        !(isShop
+                                                && it.path("key")
+                                                        .asText()
+                                                        .equals(ShopStore.SESSIONS)))
                         .count();
         return all.map(it -> Math.max(0, it - own) + ofV2);
     }

@@ -5,17 +5,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.labctl.incident.plot.IncidentScenario;
-import turtlelab.labctl.incident.plot.IncidentContext;
-import turtlelab.labctl.incident.shop.OrderLog;
-import turtlelab.labctl.incident.shop.ShopOrder;
-import turtlelab.labctl.lab.look.LabStatus;
-import turtlelab.labctl.lab.look.NodeReport;
+import turtlelab.labctl.incident.canary.OrderLog;
+import turtlelab.labctl.incident.canary.ShopOrder;
+import turtlelab.labctl.incident.scenario.IncidentContext;
+import turtlelab.labctl.incident.scenario.IncidentScenario;
+import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.NodeReport;
 
 /**
  * The result of checking whether an incident is repaired.
+ *
  * @param problem the first service problem, as a sentence that does not reveal the cause
- * @param lost acknowledged orders missing on a healthy node; checked only if there is no other problem
+ * @param lost acknowledged orders missing on a healthy node; checked only if there is no other
+ *     problem
  */
 public record RepairCheck(Optional<String> problem, List<ShopOrder> lost) {
     private static final int MIN_VOTERS = 3;
@@ -24,7 +26,8 @@ public record RepairCheck(Optional<String> problem, List<ShopOrder> lost) {
         return new RepairCheck(Optional.of(problem), List.of());
     }
 
-    static RepairCheck of(IncidentScenario scenario, IncidentContext context) throws InterruptedException {
+    static RepairCheck of(IncidentScenario scenario, IncidentContext context)
+            throws InterruptedException {
         var status = LabStatus.settled(context.lab());
         var healthy =
                 status.reports().stream()
@@ -34,11 +37,13 @@ public record RepairCheck(Optional<String> problem, List<ShopOrder> lost) {
         if (healthy.stream().noneMatch(it -> context.store(it).put("shop/open", "yes"))) {
             return failed("Service is not back: no turtle acknowledges a write.");
         }
-        var problem = scenario.unrepaired(context).or(() -> redundancyProblem(context, status, healthy));
+        var problem =
+                scenario.unrepaired(context).or(() -> redundancyProblem(context, status, healthy));
         return problem.isPresent() ? failed(problem.get()) : ofOrders(context, healthy);
     }
 
-    private static Optional<String> redundancyProblem(IncidentContext context, LabStatus status, List<NodeSpec> healthy) {
+    private static Optional<String> redundancyProblem(
+            IncidentContext context, LabStatus status, List<NodeSpec> healthy) {
         var client = context.lab().client(healthy.getFirst());
         int members = client.members().toOptional().map(List::size).orElse(0);
         int learners = client.learners().toOptional().map(List::size).orElse(0);
@@ -68,9 +73,7 @@ public record RepairCheck(Optional<String> problem, List<ShopOrder> lost) {
         return problem.isEmpty() && lost.isEmpty();
     }
 
-    /**
- * The failure message of a check that did not pass.
- */
+    /** The failure message of a check that did not pass. */
     String message(Path orderLog) {
         return problem.orElseGet(
                 () ->

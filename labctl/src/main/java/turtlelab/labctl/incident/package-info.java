@@ -1,6 +1,4 @@
-/**
- * The lifecycle of an incident in a lab: setup, repair check and closing.
- */
+/** The lifecycle of an incident in a lab: setup, repair check and closing. */
 @NullMarked
 package turtlelab.labctl.incident;
 

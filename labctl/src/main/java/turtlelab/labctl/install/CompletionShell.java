@@ -2,9 +2,7 @@ package turtlelab.labctl.install;
 
 import java.util.Locale;
 
-/**
- * The shells that labctl has completion scripts for.
- */
+/** The shells that labctl has completion scripts for. */
 public enum CompletionShell {
     BASH("labctl"),
     ZSH("_labctl"),
@@ -21,9 +19,7 @@ public enum CompletionShell {
         return file;
     }
 
-    /**
- * This shell's completion script for the given command tree.
- */
+    /** This shell's completion script for the given command tree. */
     public String script(CommandTree labctl) {
         return switch (this) {
             case BASH -> PosixCompletion.bash(labctl);

@@ -6,9 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import turtlelab.labctl.install.CommandTree.Option;
 
-/**
- * A generator of the fish completion script, with one line per candidate.
- */
+/** A generator of the fish completion script, with one line per candidate. */
 final class FishCompletion {
 
     private FishCompletion() {}

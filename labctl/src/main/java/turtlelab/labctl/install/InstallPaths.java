@@ -5,14 +5,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 import turtlelab.drivers.exec.LabException;
 
-/**
- * The directories where shells look for programs and for completions.
- */
+/** The directories where shells look for programs and for completions. */
 public record InstallPaths(Path programs, Path bash, Path zsh, Path fish) {
 
-    /**
- * System-wide paths for root, otherwise those of the user with this environment.
- */
+    /** System-wide paths for root, otherwise those of the user with this environment. */
     public static InstallPaths of(String user, Map<String, String> environment) {
         return user.equals("root") ? ofMachine(Path.of("/")) : ofUser(environment);
     }
@@ -30,7 +26,8 @@ public record InstallPaths(Path programs, Path bash, Path zsh, Path fish) {
         var home = environment.getOrDefault("HOME", "");
         if (home.isEmpty()) {
             throw new LabException(
-                    LabException.Kind.CONFIGURATION, "HOME is not set: set it to the home directory to install into");
+                    LabException.Kind.CONFIGURATION,
+                    "HOME is not set: set it to the home directory to install into");
         }
         var share = folder(environment, "XDG_DATA_HOME", Path.of(home, ".local/share"));
         var config = folder(environment, "XDG_CONFIG_HOME", Path.of(home, ".config"));

@@ -13,23 +13,24 @@ import java.util.stream.Stream;
 import turtlelab.drivers.exec.LabException;
 
 /**
- * An installer of the labctl symlink and a completion for each shell. It replaces or removes only files that {@code install} created, and keeps directories, which may be shared.
+ * An installer of the labctl symlink and a completion for each shell. It replaces or removes only
+ * files that {@code install} created, and keeps directories, which may be shared.
+ *
  * @param launcher the target of the symlink
  */
 public record LabctlInstaller(InstallPaths paths, Path launcher) {
 
-    /**
- * The marker in every installed completion script.
- */
+    /** The marker in every installed completion script. */
     private static final String MARK = "# Put here by `labctl install`;";
 
     private static final String LAUNCHER = "labctl/bin/labctl";
 
     /**
- * Installs the symlink and the completions.
- * @return the installed paths
- * @throws LabException before any change, if a path holds a file that labctl did not install
- */
+     * Installs the symlink and the completions.
+     *
+     * @return the installed paths
+     * @throws LabException before any change, if a path holds a file that labctl did not install
+     */
     public List<Path> install(CommandTree labctl) {
         requireNoConflict();
         try {
@@ -47,10 +48,11 @@ public record LabctlInstaller(InstallPaths paths, Path launcher) {
     }
 
     /**
- * Removes the installed files.
- * @return the removed paths
- * @throws LabException if another labctl is installed here, which shares the completions
- */
+     * Removes the installed files.
+     *
+     * @return the removed paths
+     * @throws LabException if another labctl is installed here, which shares the completions
+     */
     public List<Path> uninstall() {
         if (exists(paths.labctl()) && !isOurLink()) {
             throw conflict(paths.labctl());
@@ -80,7 +82,10 @@ public record LabctlInstaller(InstallPaths paths, Path launcher) {
     }
 
     private static LabException conflict(Path path) {
-        var what = Files.isSymbolicLink(path) ? "points to " + target(path) : "was not installed by labctl";
+        var what =
+                Files.isSymbolicLink(path)
+                        ? "points to " + target(path)
+                        : "was not installed by labctl";
         return new LabException(
                 LabException.Kind.REFUSED,
                 "%s %s, and is left unchanged: move it away, then retry".formatted(path, what));
@@ -92,9 +97,7 @@ public record LabctlInstaller(InstallPaths paths, Path launcher) {
                 .toList();
     }
 
-    /**
- * Whether the link points to this labctl, or to one that has since been moved or removed.
- */
+    /** Whether the link points to this labctl, or to one that has since been moved or removed. */
     private boolean isOurLink() {
         var path = paths.labctl();
         if (!Files.isSymbolicLink(path)) {
@@ -126,9 +129,7 @@ public record LabctlInstaller(InstallPaths paths, Path launcher) {
         }
     }
 
-    /**
- * True also for a dangling symlink.
- */
+    /** True also for a dangling symlink. */
     private static boolean exists(Path path) {
         return Files.exists(path, LinkOption.NOFOLLOW_LINKS);
     }

@@ -6,9 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import turtlelab.labctl.install.CommandTree.Option;
 
-/**
- * A generator of the bash and zsh completion scripts, which share one table of candidates.
- */
+/** A generator of the bash and zsh completion scripts, which share one table of candidates. */
 final class PosixCompletion {
 
     private PosixCompletion() {}
@@ -23,16 +21,17 @@ final class PosixCompletion {
 
     private static String shared(CommandTree labctl) {
         var cases = labctl.all().stream().flatMap(PosixCompletion::cases);
-        return ScriptTemplate.read("shared.sh").with("CASES", cases.collect(Collectors.joining())).text()
+        return ScriptTemplate.read("shared.sh")
+                        .with("CASES", cases.collect(Collectors.joining()))
+                        .text()
                 + "\n";
     }
 
-    /**
- * One case for the command, and one for each of its options that takes a value.
- */
+    /** One case for the command, and one for each of its options that takes a value. */
     private static Stream<String> cases(CommandTree command) {
         var key = command.words().isEmpty() ? "" : " " + command.path();
-        var subcommands = command.subcommands().stream().map(it -> it.words().getLast() + ":" + it.help());
+        var subcommands =
+                command.subcommands().stream().map(it -> it.words().getLast() + ":" + it.help());
         var options = command.options().stream().map(it -> it.name() + ":" + it.help());
         var own = branch(key, Stream.concat(subcommands, options), command.takesNodes());
         return Stream.concat(
@@ -43,7 +42,9 @@ final class PosixCompletion {
     }
 
     private static String branch(String key, Stream<String> lines, boolean takesNodes) {
-        var words = lines.map(ScriptTemplate::quoted).collect(Collectors.joining(" \\\n                "));
+        var words =
+                lines.map(ScriptTemplate::quoted)
+                        .collect(Collectors.joining(" \\\n                "));
         var print = words.isEmpty() ? "" : "\n            printf '%s\\n' " + words;
         return "        %s)%s%s ;;\n"
                 .formatted(quoted(key), print, takesNodes ? "\n            _labctl_nodes" : "");

@@ -6,9 +6,7 @@ import static java.util.Objects.requireNonNull;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/**
- * A shell script template, loaded from a resource beside this class.
- */
+/** A shell script template, loaded from a resource beside this class. */
 record ScriptTemplate(String text) {
 
     static ScriptTemplate read(String name) {
@@ -19,16 +17,12 @@ record ScriptTemplate(String text) {
         }
     }
 
-    /**
- * Replaces the placeholder line {@code @NAME@} with these lines.
- */
+    /** Replaces the placeholder line {@code @NAME@} with these lines. */
     ScriptTemplate with(String placeholder, String lines) {
         return new ScriptTemplate(text.replace("@" + placeholder + "@\n", lines));
     }
 
-    /**
- * Quotes a word for the shell.
- */
+    /** Quotes a word for the shell. */
     static String quoted(String word) {
         return "'" + word.replace("'", "'\\''") + "'";
     }

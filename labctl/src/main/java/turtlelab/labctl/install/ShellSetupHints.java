@@ -7,17 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The steps that the user must still take for the shell to find the installed files.
- */
+/** The steps that the user must still take for the shell to find the installed files. */
 public record ShellSetupHints(InstallPaths paths, Map<String, String> environment) {
 
     private static final Path BASH_COMPLETION =
             Path.of("/usr/share/bash-completion/bash_completion");
 
-    /**
- * The commands to type, each below its reason; empty if nothing is needed.
- */
+    /** The commands to type, each below its reason; empty if nothing is needed. */
     public List<String> lines() {
         var shell = environment.getOrDefault("SHELL", "").replaceFirst(".*/", "");
         var lines = new ArrayList<String>();

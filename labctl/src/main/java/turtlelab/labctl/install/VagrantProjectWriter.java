@@ -7,12 +7,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.CommandFailedException;
+import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.LocalShell;
+import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.ShellOutput;
-import turtlelab.drivers.exec.FileTree;
 import turtlelab.labctl.lab.ProgramLocator;
 
 /**
@@ -81,6 +81,7 @@ public record VagrantProjectWriter(ProgramLocator programLocator, Consumer<Strin
     }
 
     private static void copy(Path from, Path folder) {
-        SHELL.expect(ShellCommand.of("cp", "-R", from.toString(), folder.toAbsolutePath().toString()));
+        SHELL.expect(
+                ShellCommand.of("cp", "-R", from.toString(), folder.toAbsolutePath().toString()));
     }
 }

@@ -1,6 +1,4 @@
-/**
- * Installation and removal of the labctl symlink and its shell completions.
- */
+/** Installation and removal of the labctl symlink and its shell completions. */
 @NullMarked
 package turtlelab.labctl.install;
 

@@ -6,11 +6,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import turtlelab.join.base.Json;
+import turtlelab.common.base.Json;
 
-/**
- * The output formats for join settings, each with the quoting that its consumer needs.
- */
+/** The output formats for join settings, each with the quoting that its consumer needs. */
 public enum JoinOutputFormat {
     /** For {@code eval} and for {@code EnvironmentFile=}. */
     ENV,
@@ -40,9 +38,7 @@ public enum JoinOutputFormat {
             [Service]
             """;
 
-    /**
- * The error for an unknown format: elastic-etcd's message, plus the valid names.
- */
+    /** The error for an unknown format: elastic-etcd's message, plus the valid names. */
     public static String invalid(String text) {
         return "invalid output format \"%s\": use env, dropin, flags or json".formatted(text);
     }

@@ -4,7 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The etcd settings that a joining node must start with, by flag name, in a fixed order and without empty values.
+ * The etcd settings that a joining node must start with, by flag name, in a fixed order and without
+ * empty values.
  */
 public record JoinSettings(Map<String, String> byFlag) {
     /** Puts them in the order in which elastic-etcd prints flags. */

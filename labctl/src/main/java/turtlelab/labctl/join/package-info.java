@@ -1,6 +1,4 @@
-/**
- * The settings of a joining node, and their output formats for shells and service managers.
- */
+/** The settings of a joining node, and their output formats for shells and service managers. */
 @NullMarked
 package turtlelab.labctl.join;
 

@@ -7,7 +7,9 @@ import turtlelab.drivers.api.NodeSpec;
 
 /**
  * The initial-cluster configuration for a node's first start.
- * @param cluster comma-separated {@code name=peerURL} of all initial or existing members; empty if the node uses discovery
+ *
+ * @param cluster comma-separated {@code name=peerURL} of all initial or existing members; empty if
+ *     the node uses discovery
  * @param state {@code new} to bootstrap the cluster, {@code existing} to join it
  * @param discovery the settings for discovering other members and advertising itself
  */
@@ -17,16 +19,12 @@ public record BootstrapConfig(String cluster, String state, Map<String, String> 
         discovery = Map.copyOf(discovery);
     }
 
-    /**
- * The node discovers the other initial members with these settings.
- */
+    /** The node discovers the other initial members with these settings. */
     public static BootstrapConfig discovery(Map<String, String> settings) {
         return new BootstrapConfig("", "new", settings);
     }
 
-    /**
- * All nodes of the lab bootstrap the cluster together.
- */
+    /** All nodes of the lab bootstrap the cluster together. */
     public static BootstrapConfig newCluster(Lab lab, Driver driver) {
         return new BootstrapConfig(
                 lab.nodes().stream()
@@ -36,9 +34,7 @@ public record BootstrapConfig(String cluster, String state, Map<String, String> 
                 Map.of());
     }
 
-    /**
- * The node joins a cluster that already lists it as a member.
- */
+    /** The node joins a cluster that already lists it as a member. */
     public static BootstrapConfig joining(String cluster) {
         return new BootstrapConfig(cluster, "existing", Map.of());
     }

@@ -12,22 +12,22 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.Deadline;
+import turtlelab.common.labclock.ClockSpeed;
+import turtlelab.common.labclock.LabClock;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.FileTree;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.local.DetachedProcess;
-import turtlelab.join.base.Clock;
-import turtlelab.join.base.Deadline;
-import turtlelab.join.motion.LabClock;
-import turtlelab.join.motion.ClockSpeed;
-import turtlelab.labctl.lab.background.ChildJvm;
 
 /**
- * A handle to the process and directory of a lab's fault daemon, which relays links and maintains faults while no labctl runs.
+ * A handle to the process and directory of a lab's fault daemon, which relays links and maintains
+ * faults while no labctl runs.
  */
 public final class FaultDaemonProcess {
 
-    private static final String MAIN = "turtlelab.labctl.warden.FaultDaemon";
+    private static final String MAIN = "turtlelab.labctl.fault.daemon.FaultDaemon";
     private static final String RELAY_KEY = "relay";
     private static final int PROBE_TIMEOUT_MILLIS = 200;
 
@@ -37,9 +37,7 @@ public final class FaultDaemonProcess {
         this.folder = folder;
     }
 
-    /**
- * The daemon's directory, whose name cannot collide with a node's.
- */
+    /** The daemon's directory, whose name cannot collide with a node's. */
     public Path path() {
         return folder.path().resolve("warden.d");
     }
@@ -48,9 +46,7 @@ public final class FaultDaemonProcess {
         return path().resolve("warden.log");
     }
 
-    /**
- * The clock that the nodes follow. While the fault daemon runs, only it sets the clock.
- */
+    /** The clock that the nodes follow. While the fault daemon runs, only it sets the clock. */
     public LabClock clock() {
         try {
             return LabClock.open(clockFile(), Clock.SYSTEM);
@@ -59,9 +55,7 @@ public final class FaultDaemonProcess {
         }
     }
 
-    /**
- * The current speed of the lab's clock.
- */
+    /** The current speed of the lab's clock. */
     public ClockSpeed pace() {
         return LabClock.speedIn(clockFile(), Clock.SYSTEM);
     }
@@ -84,30 +78,26 @@ public final class FaultDaemonProcess {
         return path().resolve("clock");
     }
 
-    /**
- * Sets the relay mode for nodes that start from now on.
- */
+    /** Sets the relay mode for nodes that start from now on. */
     public void setRelayMode(RelayMode wanted) {
         folder.save(RELAY_KEY, wanted.name());
     }
 
-    /**
- * The configured relay mode, if any.
- */
+    /** The configured relay mode, if any. */
     public Optional<RelayMode> relayMode() {
         return folder.saved(RELAY_KEY).map(RelayMode::valueOf);
     }
 
-    /**
- * The relay mode that the node was last started with.
- */
+    /** The relay mode that the node was last started with. */
     public RelayMode relayModeOf(NodeSpec node) {
-        return folder.saved(RELAY_KEY + "." + node.name()).map(RelayMode::valueOf).orElse(RelayMode.NONE);
+        return folder.saved(RELAY_KEY + "." + node.name())
+                .map(RelayMode::valueOf)
+                .orElse(RelayMode.NONE);
     }
 
     /**
- * Records that a node is about to start; returns the environment that puts it behind the relay.
- */
+     * Records that a node is about to start; returns the environment that puts it behind the relay.
+     */
     Map<String, String> prepareLaunch(NodeSpec node, NodeConf conf, String address, Ports ports) {
         var wanted = relayMode().orElse(RelayMode.NONE);
         var changes = wanted.changes(conf, address, ports);
@@ -144,16 +134,12 @@ public final class FaultDaemonProcess {
         return daemon().process().isPresent();
     }
 
-    /**
- * Whether the fault daemon was started and has died.
- */
+    /** Whether the fault daemon was started and has died. */
     public boolean hasDied() {
         return Files.exists(log()) && !isRunning();
     }
 
-    /**
- * Starts the fault daemon unless it is running; a new one resets the clock to normal speed.
- */
+    /** Starts the fault daemon unless it is running; a new one resets the clock to normal speed. */
     public synchronized void ensureRunning() {
         try {
             Files.createDirectories(path());
@@ -168,9 +154,7 @@ public final class FaultDaemonProcess {
         daemon().launch(List.of(), ChildJvm.command(MAIN, List.of()));
     }
 
-    /**
- * Kills the fault daemon and deletes all faults; their effects disappear with the nodes.
- */
+    /** Kills the fault daemon and deletes all faults; their effects disappear with the nodes. */
     public void stop() throws InterruptedException {
         daemon().process()
                 .flatMap(it -> ProcessHandle.of(it.pid()))

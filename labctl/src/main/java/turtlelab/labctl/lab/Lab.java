@@ -11,7 +11,9 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.setting.LabSettings;
 
 /**
- * The desired configuration of a lab: nodes, driver and engine. It is validated on creation and holds no runtime state.
+ * The desired configuration of a lab: nodes, driver and engine. It is validated on creation and
+ * holds no runtime state.
+ *
  * @param heap Java heap of each turtled, such as {@code 256m}
  * @param box the image for virtual machines
  * @param tls whether all ports require mutual TLS with the lab's CA
@@ -47,9 +49,7 @@ public record Lab(
         nodes.forEach(node -> settings.check(node.name()));
     }
 
-    /**
- * Creates a lab with default settings.
- */
+    /** Creates a lab with default settings. */
     public Lab(
             String driver,
             Engine engine,
@@ -58,7 +58,16 @@ public record Lab(
             Ports ports,
             String box,
             List<NodeSpec> nodes) {
-        this(driver, engine, token, heap, ports, BoxSource.named(box), nodes, LabSettings.NONE, false);
+        this(
+                driver,
+                engine,
+                token,
+                heap,
+                ports,
+                BoxSource.named(box),
+                nodes,
+                LabSettings.NONE,
+                false);
     }
 
     private static void checkDistinct(String what, List<String> values) {
@@ -88,9 +97,7 @@ public record Lab(
                                                 .formatted(name, names())));
     }
 
-    /**
- * The node names, separated by commas.
- */
+    /** The node names, separated by commas. */
     public String names() {
         return nodes.stream().map(NodeSpec::name).collect(Collectors.joining(", "));
     }
@@ -111,9 +118,7 @@ public record Lab(
         return new Lab(driver, engine, token, heap, ports, box, nodes, settings, other);
     }
 
-    /**
- * The URL for a node's {@code HOST:PORT}, with the lab's scheme.
- */
+    /** The URL for a node's {@code HOST:PORT}, with the lab's scheme. */
     public String url(String hostPort) {
         return (tls ? "https://" : "http://") + hostPort;
     }
@@ -142,9 +147,7 @@ public record Lab(
         return prefix + address.substring(address.lastIndexOf('.'));
     }
 
-    /**
- * The same lab with this many nodes, truncated or extended at the end.
- */
+    /** The same lab with this many nodes, truncated or extended at the end. */
     public Lab withNodes(int count) {
         var wanted = new ArrayList<>(nodes.subList(0, Math.min(count, nodes.size())));
         while (wanted.size() < count) {

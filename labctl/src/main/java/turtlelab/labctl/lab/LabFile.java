@@ -9,29 +9,23 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import turtlelab.common.base.DecodedText;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.yaml.YamlFile;
-import turtlelab.join.base.DecodedText;
 import turtlelab.labctl.setting.LabSettings;
 
-/**
- * A parser of {@code lab.yaml}. Errors name the line and the key.
- */
+/** A parser of {@code lab.yaml}. Errors name the line and the key. */
 public final class LabFile {
 
-    /**
- * The default file name.
- */
+    /** The default file name. */
     public static final String NAME = "lab.yaml";
 
     private static final String MISNAMED = "(?i)lab\\.ya?ml(\\.txt)?";
 
     private LabFile() {}
 
-    /**
- * The default lab of three turtles.
- */
+    /** The default lab of three turtles. */
     public static Lab defaults() {
         return new Draft(null, null, null, null, null, null, null, LabSettings.NONE, null).lab();
     }
@@ -41,9 +35,7 @@ public final class LabFile {
         return Files.exists(file, LinkOption.NOFOLLOW_LINKS);
     }
 
-    /**
- * Finds a misnamed variant of the missing file, such as lab.yaml.txt.
- */
+    /** Finds a misnamed variant of the missing file, such as lab.yaml.txt. */
     public static Optional<Path> misnamed(Path file) {
         var folder = file.toAbsolutePath().resolveSibling("");
         try (var files = Files.list(folder)) {
@@ -69,9 +61,7 @@ public final class LabFile {
         return lab(YamlFile.read(file));
     }
 
-    /**
- * Like {@link #read}, but from a text; the name is used in messages.
- */
+    /** Like {@link #read}, but from a text; the name is used in messages. */
     static Lab parse(String name, String text) {
         return lab(YamlFile.of(name, new DecodedText(text, true)));
     }
@@ -80,9 +70,7 @@ public final class LabFile {
         return file.expand("nodes", NodeDraft::expand).as(Draft.class, Draft::lab);
     }
 
-    /**
- * The file's schema; omitted keys have defaults.
- */
+    /** The file's schema; omitted keys have defaults. */
     record Draft(
             @Nullable String driver,
             @Nullable Engine engine,
@@ -109,9 +97,7 @@ public final class LabFile {
                     requireNonNullElse(tls, false));
         }
 
-        /**
- * The lab-wide settings, overridden by those of each node.
- */
+        /** The lab-wide settings, overridden by those of each node. */
         private LabSettings all(List<NodeDraft> drafts, List<NodeSpec> specs) {
             var all = settings;
             for (int i = 0; i < specs.size(); i++) {

@@ -1,8 +1,6 @@
 package turtlelab.labctl.lab;
 
-/**
- * The template of a new {@code lab.yaml}, with all keys explained.
- */
+/** The template of a new {@code lab.yaml}, with all keys explained. */
 public final class LabFileTemplate {
 
     private static final String TEXT =
@@ -48,16 +46,12 @@ public final class LabFileTemplate {
 
     private LabFileTemplate() {}
 
-    /**
- * The file for this many nodes.
- */
+    /** The file for this many nodes. */
     public static String text(int nodes) {
         return TEXT.formatted(nodes);
     }
 
-    /**
- * The file for this many nodes on this driver.
- */
+    /** The file for this many nodes on this driver. */
     public static String text(int nodes, String driver) {
         return text(nodes).replace("#driver: local", "driver: " + driver);
     }

@@ -8,12 +8,14 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import turtlelab.drivers.exec.LabException;
+import turtlelab.common.text.AtomicFile;
 import turtlelab.drivers.exec.FileTree;
-import turtlelab.join.text.AtomicFile;
+import turtlelab.drivers.exec.LabException;
 
 /**
- * The state directory {@code .lab} beside {@code lab.yaml}. Everything that labctl creates is stored or recorded there, and it touches nothing else. The lab is recorded before anything is created, so that {@code down} finds everything even if labctl was killed midway.
+ * The state directory {@code .lab} beside {@code lab.yaml}. Everything that labctl creates is
+ * stored or recorded there, and it touches nothing else. The lab is recorded before anything is
+ * created, so that {@code down} finds everything even if labctl was killed midway.
  */
 public final class LabFolder {
 
@@ -29,16 +31,12 @@ public final class LabFolder {
         this.path = path.toAbsolutePath().normalize();
     }
 
-    /**
- * The state directory beside this lab file.
- */
+    /** The state directory beside this lab file. */
     public static LabFolder beside(Path labFile) {
         return new LabFolder(labFile.toAbsolutePath().resolveSibling(NAME));
     }
 
-    /**
- * The same for a seat, if one is selected: {@code .lab-3}.
- */
+    /** The same for a seat, if one is selected: {@code .lab-3}. */
     public static LabFolder beside(Path labFile, Optional<Seat> seat) {
         var name = seat.map(it -> SEAT_PREFIX + it).orElse(NAME);
         return new LabFolder(labFile.toAbsolutePath().resolveSibling(name));
@@ -52,9 +50,7 @@ public final class LabFolder {
                 : Optional.empty();
     }
 
-    /**
- * Whether the lab is known to be gone; false if the directory is unreadable.
- */
+    /** Whether the lab is known to be gone; false if the directory is unreadable. */
     public boolean isGone() {
         return Files.notExists(record());
     }
@@ -63,23 +59,17 @@ public final class LabFolder {
         return path;
     }
 
-    /**
- * Whether the directory exists, with or without a lab.
- */
+    /** Whether the directory exists, with or without a lab. */
     public boolean exists() {
         return Files.exists(path);
     }
 
-    /**
- * Whether a lab was created here and not destroyed.
- */
+    /** Whether a lab was created here and not destroyed. */
     public boolean isRecorded() {
         return Files.exists(record());
     }
 
-    /**
- * The recorded lab, with the options it was created with; empty if there is none.
- */
+    /** The recorded lab, with the options it was created with; empty if there is none. */
     public Optional<Lab> recorded() {
         if (!isRecorded()) {
             return Optional.empty();
@@ -95,9 +85,7 @@ public final class LabFolder {
         }
     }
 
-    /**
- * Records that this lab exists here or is about to be created.
- */
+    /** Records that this lab exists here or is about to be created. */
     public void record(Lab lab) {
         try {
             Files.createDirectories(path);
@@ -109,9 +97,10 @@ public final class LabFolder {
     }
 
     /**
- * Saves the log of a node that is being removed, for the lifetime of the lab.
- * @return the saved file
- */
+     * Saves the log of a node that is being removed, for the lifetime of the lab.
+     *
+     * @return the saved file
+     */
     public Path saveLog(String node, List<String> lines) {
         try {
             var file = Files.createDirectories(saved()).resolve(node + ".log");
@@ -121,9 +110,7 @@ public final class LabFolder {
         }
     }
 
-    /**
- * Saves a named one-line value for the lifetime of the lab.
- */
+    /** Saves a named one-line value for the lifetime of the lab. */
     public void save(String name, String line) {
         try {
             Files.writeString(Files.createDirectories(saved()).resolve(name), line + "\n");
@@ -132,9 +119,7 @@ public final class LabFolder {
         }
     }
 
-    /**
- * The line saved under this name.
- */
+    /** The line saved under this name. */
     public Optional<String> saved(String name) {
         try {
             return Files.readString(saved().resolve(name)).lines().findFirst();
@@ -145,9 +130,7 @@ public final class LabFolder {
         }
     }
 
-    /**
- * Deletes the lab's state; its nodes must have been removed.
- */
+    /** Deletes the lab's state; its nodes must have been removed. */
     public void clear() {
         FileTree.remove(saved());
         FileTree.remove(certificates());
@@ -160,9 +143,7 @@ public final class LabFolder {
         removeIfEmpty();
     }
 
-    /**
- * Removes the directory if it is empty.
- */
+    /** Removes the directory if it is empty. */
     public void removeIfEmpty() {
         try {
             try (var left = Files.list(path)) {
@@ -182,9 +163,7 @@ public final class LabFolder {
         return path.resolve("certs");
     }
 
-    /**
- * The event log of the view, kept for the lifetime of the lab.
- */
+    /** The event log of the view, kept for the lifetime of the lab. */
     public Path eventLog() {
         return saved().resolve("view.jsonl");
     }

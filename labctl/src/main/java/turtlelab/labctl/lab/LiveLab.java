@@ -11,29 +11,30 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import turtlelab.common.base.Clock;
+import turtlelab.common.client.ClientCredentials;
+import turtlelab.common.tls.Tls;
 import turtlelab.drivers.Drivers;
 import turtlelab.drivers.api.Driver;
+import turtlelab.drivers.api.LabRelocation;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.api.LabRelocation;
-import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.CommandFailedException;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.LogOffset;
-import turtlelab.drivers.exec.ShellOutput;
 import turtlelab.drivers.exec.Shell;
-import turtlelab.join.base.Clock;
-import turtlelab.join.cluster.ClientCredentials;
-import turtlelab.join.tls.Tls;
-import turtlelab.labctl.cert.LabCa;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.exec.ShellOutput;
 import turtlelab.labctl.cert.CertSubject;
+import turtlelab.labctl.cert.LabCa;
 import turtlelab.labctl.cert.NodeCertificates;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.setting.LabSettings;
 
 /**
- * A lab bound to its driver, with the single-step node operations that the package {@code action} builds on. Several threads may operate on nodes at once.
+ * A lab bound to its driver, with the single-step node operations that the package {@code action}
+ * builds on. Several threads may operate on nodes at once.
  */
 public final class LiveLab {
 
@@ -68,9 +69,10 @@ public final class LiveLab {
     }
 
     /**
- * The services of the host that labctl runs on.
- * @param login {@code USER:PASSWORD} for a cluster with authentication; may be empty
- */
+     * The services of the host that labctl runs on.
+     *
+     * @param login {@code USER:PASSWORD} for a cluster with authentication; may be empty
+     */
     public record HostContext(ProgramLocator programLocator, Clock time, String login) {
         public HostContext(ProgramLocator programLocator, Clock time) {
             this(programLocator, time, "");
@@ -107,10 +109,11 @@ public final class LiveLab {
     }
 
     /**
- * Ensures that the daemon's program exists and is built.
- * @param output receives the build output
- * @throws LabException if the driver cannot run the lab's engine
- */
+     * Ensures that the daemon's program exists and is built.
+     *
+     * @param output receives the build output
+     * @throws LabException if the driver cannot run the lab's engine
+     */
     public void prepare(Consumer<String> output) throws InterruptedException {
         if (driver.hasInstalledDaemon()) {
             ProgramLocator.installed(lab);
@@ -126,16 +129,15 @@ public final class LiveLab {
     }
 
     /**
- * Creates the nodes that do not exist yet.
- * @param output receives progress lines during slow steps
- */
+     * Creates the nodes that do not exist yet.
+     *
+     * @param output receives progress lines during slow steps
+     */
     public void create(List<NodeSpec> nodes, Consumer<String> output) {
         driver.create(nodes, output);
     }
 
-    /**
- * Writes the node's settings and marks it as provisioned; does nothing if it already is.
- */
+    /** Writes the node's settings and marks it as provisioned; does nothing if it already is. */
     public void provision(NodeSpec node, BootstrapConfig bootstrap) {
         if (!isProvisioned(node)) {
             writeConfig(node, bootstrap);
@@ -150,9 +152,7 @@ public final class LiveLab {
         shell.write(location.stamp(), lab.engine().id() + "\n");
     }
 
-    /**
- * Installs certificates on a provisioned node of a TLS lab, unless it has them.
- */
+    /** Installs certificates on a provisioned node of a TLS lab, unless it has them. */
     public void secure(NodeSpec node) {
         if (lab.tls()) {
             var conf = conf(node);
@@ -173,16 +173,12 @@ public final class LiveLab {
         return new NodeCertificates(labCa, driver, node);
     }
 
-    /**
- * The certificate and trust settings of one of the lab's clients.
- */
+    /** The certificate and trust settings of one of the lab's clients. */
     public Tls tls(CertSubject subject) {
         return lab.tls() && labCa.exists() ? labCa.tls(subject) : Tls.NONE;
     }
 
-    /**
- * labctl's credentials for the gateway.
- */
+    /** labctl's credentials for the gateway. */
     public ClientCredentials credentials() {
         return new ClientCredentials(
                 tls(CertSubject.CLIENT_NO_CN),
@@ -193,19 +189,20 @@ public final class LiveLab {
                 this::route);
     }
 
-    /**
- * A copy with another configuration; valid only before the lab is created.
- */
+    /** A copy with another configuration; valid only before the lab is created. */
     public LiveLab withLab(Lab other) {
         return new LiveLab(other, folder, driver, new HostContext(programLocator, time, login));
     }
 
     /**
- * Changes the settings of an existing lab; nodes apply them at their next start. The record is written last, so an interrupted change can be repeated.
- */
+     * Changes the settings of an existing lab; nodes apply them at their next start. The record is
+     * written last, so an interrupted change can be repeated.
+     */
     public synchronized void reconfigure(LabSettings settings) {
         var updated = lab.withSettings(settings);
-        lab.nodes().stream().filter(this::isProvisioned).forEach(node -> reconfigure(node, settings));
+        lab.nodes().stream()
+                .filter(this::isProvisioned)
+                .forEach(node -> reconfigure(node, settings));
         lab = updated;
         folder.record(lab);
     }
@@ -252,26 +249,20 @@ public final class LiveLab {
         folder.record(lab);
     }
 
-    /**
- * Removes a node and all its files from the lab; its daemon must have been stopped.
- */
+    /** Removes a node and all its files from the lab; its daemon must have been stopped. */
     public synchronized void remove(NodeSpec node) {
         destroy(List.of(node));
         lab = lab.withNodes(lab.nodes().stream().filter(it -> !it.equals(node)).toList());
         folder.record(lab);
     }
 
-    /**
- * Reads the node's settings file.
- */
+    /** Reads the node's settings file. */
     public NodeConf conf(NodeSpec node) {
         var file = driver.location(node).conf().toString();
         return NodeConf.parse(driver.shell(node).expect(ShellCommand.of("cat", file)));
     }
 
-    /**
- * Starts the node's daemon on its existing data, unless it is running.
- */
+    /** Starts the node's daemon on its existing data, unless it is running. */
     public void launch(NodeSpec node) {
         if (hasLocalFiles(node)) {
             var refusal = lab.engine().dataDirError(driver.location(node).data());
@@ -281,20 +272,21 @@ public final class LiveLab {
             LabRelocation.updatePaths(driver.location(node).conf(), folder.path());
             launches.put(node, LogOffset.atEndOf(driver.location(node).log()));
         }
-        driver.launch(node, driver.hasInstalledDaemon() ? ProgramLocator.installed(lab) : daemon(node));
+        driver.launch(
+                node, driver.hasInstalledDaemon() ? ProgramLocator.installed(lab) : daemon(node));
     }
 
     private ShellCommand daemon(NodeSpec node) {
         var conf = conf(node);
         var command = programLocator.daemon(lab, driver.location(node), conf);
         var environment = new HashMap<>(command.environment());
-        environment.putAll(faultDaemon.prepareLaunch(node, conf, driver.location(node).address(), lab.ports()));
+        environment.putAll(
+                faultDaemon.prepareLaunch(
+                        node, conf, driver.location(node).address(), lab.ports()));
         return command.with(environment);
     }
 
-    /**
- * The node's daemon, if it is running.
- */
+    /** The node's daemon, if it is running. */
     public Optional<NodeProcess> process(NodeSpec node) {
         return driver.process(node);
     }
@@ -324,8 +316,8 @@ public final class LiveLab {
     }
 
     /**
- * Deletes the node's data and settings, as on a new machine. Its daemon must have been stopped.
- */
+     * Deletes the node's data and settings, as on a new machine. Its daemon must have been stopped.
+     */
     public void wipe(NodeSpec node) {
         if (process(node).isPresent()) {
             throw new LabException(
@@ -337,9 +329,7 @@ public final class LiveLab {
         driver.shell(node).expect(ShellCommand.of(args));
     }
 
-    /**
- * The node's advertised peer and client URLs.
- */
+    /** The node's advertised peer and client URLs. */
     public NodeUrls urls(NodeSpec node) {
         return NodeUrls.of(lab, driver, node);
     }
@@ -349,16 +339,12 @@ public final class LiveLab {
         return lab.url(driver.endpoint(node, lab.ports().client()));
     }
 
-    /**
- * Translates a member's advertised URL to the one reachable from this host.
- */
+    /** Translates a member's advertised URL to the one reachable from this host. */
     public String route(String advertised) {
         return NodeUrls.route(lab, driver, advertised);
     }
 
-    /**
- * All client endpoints, in the format of {@code ETCDCTL_ENDPOINTS}.
- */
+    /** All client endpoints, in the format of {@code ETCDCTL_ENDPOINTS}. */
     public String endpoints() {
         return String.join(",", lab.nodes().stream().map(this::endpoint).toList());
     }
@@ -368,24 +354,18 @@ public final class LiveLab {
         return new NodeClient(http, endpoint(node), driver.requestTimeout(), login);
     }
 
-    /**
- * Streams the last lines of the node's log to the consumer.
- */
+    /** Streams the last lines of the node's log to the consumer. */
     public void readLog(NodeSpec node, int count, Consumer<String> line)
             throws InterruptedException {
         driver.shell(node).stream(driver.log(node, count, false), line);
     }
 
-    /**
- * At most this many last lines of the node's log.
- */
+    /** At most this many last lines of the node's log. */
     public List<String> lastLogLines(NodeSpec node, int count) {
         return driver.shell(node).run(driver.log(node, count, false)).out().lines().toList();
     }
 
-    /**
- * The same, without lines from before the node's launch, if that position is known.
- */
+    /** The same, without lines from before the node's launch, if that position is known. */
     public List<String> logSinceLaunch(NodeSpec node, int count) {
         var lines = lastLogLines(node, count);
         var mark = launches.get(node);

@@ -59,9 +59,7 @@ public record NodeConf(Map<String, String> settings) {
                 .collect(Collectors.joining(","));
     }
 
-    /**
- * Parses a rendered file, skipping comments and other lines that are not settings.
- */
+    /** Parses a rendered file, skipping comments and other lines that are not settings. */
     public static NodeConf parse(String text) {
         var settings = new LinkedHashMap<String, String>();
         text.lines()
@@ -77,9 +75,10 @@ public record NodeConf(Map<String, String> settings) {
     }
 
     /**
- * A copy with the lab's settings replaced; lines added by others are kept.
- * @param before the variables that the lab has set so far
- */
+     * A copy with the lab's settings replaced; lines added by others are kept.
+     *
+     * @param before the variables that the lab has set so far
+     */
     NodeConf reconfigured(Map<String, String> before, Map<String, String> after) {
         var changed = new LinkedHashMap<>(settings);
         changed.keySet().removeAll(before.keySet());
@@ -87,9 +86,7 @@ public record NodeConf(Map<String, String> settings) {
         return new NodeConf(changed);
     }
 
-    /**
- * etcd disables the v2 API by default, and only its zap logger supports levels.
- */
+    /** etcd disables the v2 API by default, and only its zap logger supports levels. */
     public NodeConf forEtcd() {
         var all = new LinkedHashMap<>(settings);
         all.putIfAbsent("ETCD_ENABLE_V2", "true");
@@ -104,8 +101,9 @@ public record NodeConf(Map<String, String> settings) {
     }
 
     /**
- * A copy with these TLS settings. URLs become https, since a machine may have written http ones.
- */
+     * A copy with these TLS settings. URLs become https, since a machine may have written http
+     * ones.
+     */
     NodeConf secured(Map<String, String> files) {
         var changed = new LinkedHashMap<>(settings);
         changed.replaceAll(

@@ -12,20 +12,17 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.setting.LabSettings;
 
 /**
- * A node as written in {@code lab.yaml}; an omitted name or address is incremented from the previous node's.
+ * A node as written in {@code lab.yaml}; an omitted name or address is incremented from the
+ * previous node's.
  */
 record NodeDraft(
         @Nullable String name, @Nullable String local, @Nullable String vm, LabSettings settings) {
 
-    /**
- * The default nodes.
- */
+    /** The default nodes. */
     static final List<NodeDraft> THREE =
             Collections.nCopies(3, new NodeDraft(null, null, null, LabSettings.NONE));
 
-    /**
- * Expands the short forms, a node count or a list of names, into a list of objects.
- */
+    /** Expands the short forms, a node count or a list of names, into a list of objects. */
     static JsonNode expand(JsonNode nodes) {
         if (nodes.isObject()) {
             return nodes; // rejected later, since it is not a list
@@ -74,7 +71,8 @@ record NodeDraft(
     private NodeSpec after(List<NodeSpec> nodes) {
         return new NodeSpec(
                 requireNonNullElseGet(name, () -> NodeNumbering.nextName(nodes)),
-                requireNonNullElseGet(local, () -> NodeNumbering.nextAddress(nodes, NodeSpec::local)),
+                requireNonNullElseGet(
+                        local, () -> NodeNumbering.nextAddress(nodes, NodeSpec::local)),
                 requireNonNullElseGet(vm, () -> NodeNumbering.nextAddress(nodes, NodeSpec::vm)));
     }
 }

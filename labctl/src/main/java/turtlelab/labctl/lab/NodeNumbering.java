@@ -5,14 +5,10 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import turtlelab.drivers.api.NodeSpec;
 
-/**
- * A generator of consecutive names and addresses for nodes that have none in {@code lab.yaml}.
- */
+/** A generator of consecutive names and addresses for nodes that have none in {@code lab.yaml}. */
 public final class NodeNumbering {
 
-    /**
- * The default networks; the host has the first address on both.
- */
+    /** The default networks; the host has the first address on both. */
     private static final String LOOPBACK = "127.0.0.";
 
     private static final String MACHINES = "10.0.0.";
@@ -39,9 +35,7 @@ public final class NodeNumbering {
         return nodes.isEmpty() ? FIRST.name() : nameAfter(nodes.getLast().name(), nodes.size());
     }
 
-    /**
- * The local or VM address after the last node's.
- */
+    /** The local or VM address after the last node's. */
     static String nextAddress(List<NodeSpec> nodes, Function<NodeSpec, String> kind) {
         return nodes.isEmpty() ? kind.apply(FIRST) : addressAfter(kind.apply(nodes.getLast()));
     }

@@ -4,14 +4,10 @@ import java.util.List;
 import turtlelab.drivers.api.Driver;
 import turtlelab.drivers.api.NodeSpec;
 
-/**
- * The advertised client and peer URLs of a node.
- */
+/** The advertised client and peer URLs of a node. */
 public record NodeUrls(String client, String peer) {
 
-    /**
- * The URLs of a node of this lab on this driver.
- */
+    /** The URLs of a node of this lab on this driver. */
     public static NodeUrls of(Lab lab, Driver driver, NodeSpec node) {
         var address = driver.location(node).address();
         return new NodeUrls(
@@ -20,8 +16,9 @@ public record NodeUrls(String client, String peer) {
     }
 
     /**
- * Translates an advertised URL to the one reachable from this host. They differ if ports are forwarded; an unknown URL is returned unchanged.
- */
+     * Translates an advertised URL to the one reachable from this host. They differ if ports are
+     * forwarded; an unknown URL is returned unchanged.
+     */
     static String route(Lab lab, Driver driver, String advertised) {
         for (var node : lab.nodes()) {
             for (int port : List.of(lab.ports().client(), lab.ports().peer())) {

@@ -9,9 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** The ports of every node: one for clients, one for its peers. */
 public record Ports(int client, int peer) {
 
-    /**
- * etcd's default ports.
- */
+    /** etcd's default ports. */
     public static final Ports STANDARD = new Ports(2379, 2380);
 
     private static final int MAX_PORT = 65_535;
@@ -24,9 +22,7 @@ public record Ports(int client, int peer) {
         }
     }
 
-    /**
- * The ports from a file; an omitted one defaults to etcd's.
- */
+    /** The ports from a file; an omitted one defaults to etcd's. */
     @JsonCreator
     static Ports of(
             @JsonProperty("client") @Nullable Integer client,

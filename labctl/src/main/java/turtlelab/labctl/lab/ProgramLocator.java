@@ -9,19 +9,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import turtlelab.common.labcontrol.LabSocket;
 import turtlelab.drivers.api.NodeLocation;
-import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.hardship.LabSocket;
+import turtlelab.drivers.exec.ShellCommand;
 
-/**
- * A locator of the daemons on this machine, which also builds their start commands.
- */
+/** A locator of the daemons on this machine, which also builds their start commands. */
 public final class ProgramLocator {
 
-    /**
- * The path of turtled in a checkout, which also identifies a checkout.
- */
+    /** The path of turtled in a checkout, which also identifies a checkout. */
     private static final Path TURTLED = Path.of("node", "bin", "turtled");
 
     private final Optional<Path> home;
@@ -59,8 +55,9 @@ public final class ProgramLocator {
     }
 
     /**
- * The checkout that contains these jars. A class's code source is unreliable: it may come from an AOT cache built elsewhere.
- */
+     * The checkout that contains these jars. A class's code source is unreliable: it may come from
+     * an AOT cache built elsewhere.
+     */
     static Optional<Path> home(String classPath) {
         return Stream.of(classPath.split(File.pathSeparator, -1))
                 .map(jar -> Path.of(jar).toAbsolutePath())
@@ -81,9 +78,7 @@ public final class ProgramLocator {
         return path.getParent();
     }
 
-    /**
- * The command that builds the daemon before its start; empty if none is needed.
- */
+    /** The command that builds the daemon before its start; empty if none is needed. */
     public Optional<ShellCommand> preparation(Lab lab) {
         var program = daemon(lab.engine());
         return switch (lab.engine()) {
@@ -92,9 +87,7 @@ public final class ProgramLocator {
         };
     }
 
-    /**
- * The command that builds this turtled; empty unless it runs from a checkout.
- */
+    /** The command that builds this turtled; empty unless it runs from a checkout. */
     public static Optional<ShellCommand> buildCommand(Path turtled) {
         var build = ShellCommand.of(turtled.toString()).with(Map.of("TURTLE_BUILD", "only"));
         try {
@@ -116,14 +109,16 @@ public final class ProgramLocator {
     }
 
     /**
- * The start command on machines that have the daemon installed and configured.
- * @throws LabException if the lab's engine is not the installed one
- */
+     * The start command on machines that have the daemon installed and configured.
+     *
+     * @throws LabException if the lab's engine is not the installed one
+     */
     static ShellCommand installed(Lab lab) {
         if (lab.engine() != Engine.TURTLED) {
             throw new LabException(
                     LabException.Kind.CONFIGURATION,
-                    ("engine %s: the nodes of the driver %s have only turtled installed; use --engine turtled, or --driver local")
+                    ("engine %s: the nodes of the driver %s have only turtled installed; use"
+                                    + " --engine turtled, or --driver local")
                             .formatted(lab.engine(), lab.driver()));
         }
         return ShellCommand.of("turtled").with(environment(lab));

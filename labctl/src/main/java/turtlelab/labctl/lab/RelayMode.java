@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * The ports of a node that the lab's relay proxies. The daemon then listens on a different port but advertises the usual one, so membership and member IDs do not change.
+ * The ports of a node that the lab's relay proxies. The daemon then listens on a different port but
+ * advertises the usual one, so membership and member IDs do not change.
  */
 public enum RelayMode {
     NONE,
@@ -17,9 +18,7 @@ public enum RelayMode {
     private static final int PORT_OFFSET = 20_000;
     private static final int MAX_PORT = 65_535;
 
-    /**
- * The port that the daemon listens on while the relay owns this one.
- */
+    /** The port that the daemon listens on while the relay owns this one. */
     public static int backendPort(int port) {
         return port + PORT_OFFSET <= MAX_PORT ? port + PORT_OFFSET : port - PORT_OFFSET;
     }

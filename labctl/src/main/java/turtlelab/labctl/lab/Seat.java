@@ -7,12 +7,11 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.vagrant.VagrantDriver;
 
 /**
- * A numbered slot that lets several labs share one machine. Each seat has its own 256 addresses, so ports do not conflict.
+ * A numbered slot that lets several labs share one machine. Each seat has its own 256 addresses, so
+ * ports do not conflict.
  */
 public record Seat(int number) {
-    /**
- * The environment variable that selects the seat.
- */
+    /** The environment variable that selects the seat. */
     public static final String VARIABLE = "LAB_SEAT";
 
     /** The highest number. */
@@ -20,10 +19,9 @@ public record Seat(int number) {
 
     private static final String NUMBER = "0?[1-9]|[1-9][0-9]";
 
-    /**
- * VMs do not use this host's addresses, and their tools do not support seats.
- */
-    private static final Set<String> UNSUPPORTED_DRIVERS = Set.of(VagrantDriver.NAME, CloudDriver.NAME);
+    /** VMs do not use this host's addresses, and their tools do not support seats. */
+    private static final Set<String> UNSUPPORTED_DRIVERS =
+            Set.of(VagrantDriver.NAME, CloudDriver.NAME);
 
     /** The seat of this number; empty for any other text. */
     public static Optional<Seat> parse(String text) {
@@ -42,9 +40,10 @@ public record Seat(int number) {
     }
 
     /**
- * Moves the lab to this seat's addresses; each node keeps its last octet.
- * @throws LabException if its nodes are VMs
- */
+     * Moves the lab to this seat's addresses; each node keeps its last octet.
+     *
+     * @throws LabException if its nodes are VMs
+     */
     public Lab applyTo(Lab lab) {
         if (UNSUPPORTED_DRIVERS.contains(lab.driver())) {
             throw new LabException(

@@ -1,23 +1,13 @@
 package turtlelab.labctl.lab;
 
-/**
- * The POSIX signals that labctl sends to a daemon.
- */
+/** The POSIX signals that labctl sends to a daemon. */
 public enum Signal {
-    /**
- * Shut down gracefully.
- */
+    /** Shut down gracefully. */
     TERM,
-    /**
- * Terminate immediately.
- */
+    /** Terminate immediately. */
     KILL,
-    /**
- * Suspend.
- */
+    /** Suspend. */
     STOP,
-    /**
- * Resume after {@link #STOP}.
- */
+    /** Resume after {@link #STOP}. */
     CONT,
 }

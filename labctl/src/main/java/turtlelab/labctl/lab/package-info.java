@@ -1,6 +1,4 @@
-/**
- * The lab model: reads lab.yaml, and creates, starts, stops and inspects nodes.
- */
+/** The lab model: reads lab.yaml, and creates, starts, stops and inspects nodes. */
 @NullMarked
 package turtlelab.labctl.lab;
 

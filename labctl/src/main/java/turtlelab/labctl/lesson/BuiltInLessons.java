@@ -19,17 +19,16 @@ import turtlelab.labctl.lab.ProgramLocator;
  * The lessons that come with labctl: a checkout's folder {@code lessons}, else those of the jar.
  */
 public final class BuiltInLessons {
-    /**
- * A known file to look up, since jars need not list directories.
- */
+    /** A known file to look up, since jars need not list directories. */
     private static final String ANCHOR = "README.md";
 
     private BuiltInLessons() {}
 
     /** The lessons of this labctl. */
     public static LessonCatalog of(ProgramLocator programLocator) {
-        return programLocator.project()
-                .map(it -> it.resolve("lessons"))
+        return programLocator
+                .project()
+                .map(it -> it.resolve("labctl/lessons"))
                 .filter(it -> Files.exists(it.resolve(ANCHOR)))
                 .map(LessonCatalog::at)
                 .orElseGet(BuiltInLessons::fromClassPath);

@@ -9,28 +9,24 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import turtlelab.classroom.lesson.Lesson;
-import turtlelab.classroom.lesson.check.RecordedCommand;
 import turtlelab.classroom.lesson.check.LessonObservation;
 import turtlelab.classroom.lesson.check.ObservedLab;
+import turtlelab.classroom.lesson.check.RecordedCommand;
 import turtlelab.classroom.lesson.format.InvalidLessonException;
+import turtlelab.common.base.StdStreams;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.base.StdStreams;
 import turtlelab.labctl.fault.FaultStore;
+import turtlelab.labctl.lab.CommandLog;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
-import turtlelab.labctl.lab.commands.CommandLog;
 
-/**
- * A capture of one command run during a lesson, which it adds to the lesson's history.
- */
+/** A capture of one command run during a lesson, which it adds to the lesson's history. */
 public final class CommandCapture {
     /** The name of lessons among the readers of the {@link CommandLog}. */
     static final String READER = "lesson";
 
-    /**
- * Set for nested commands, which the learner did not type.
- */
+    /** Set for nested commands, which the learner did not type. */
     private static final String NESTED = "LABCTL_WITNESSED";
 
     private static final Set<String> IGNORED = Set.of("lesson", "view", "room", "help");
@@ -46,9 +42,7 @@ public final class CommandCapture {
     private final OutputTee tee = new OutputTee();
     private final boolean wasForeign;
 
-    /**
- * Creates a capture for the command with these arguments.
- */
+    /** Creates a capture for the command with these arguments. */
     public CommandCapture(LabFolder folder, List<String> args, Map<String, String> environment) {
         this.folder = folder;
         this.store = new ProgressStore(folder);
@@ -57,9 +51,7 @@ public final class CommandCapture {
         this.wasForeign = folder.isRecorded() && folder.saved(LessonChecker.OWNER_KEY).isEmpty();
     }
 
-    /**
- * Whether an active lesson needs this command captured.
- */
+    /** Whether an active lesson needs this command captured. */
     public static boolean isWanted(
             LabFolder folder, List<String> args, Map<String, String> environment) {
         return new CommandLog(folder, READER).isEnabled()
@@ -69,23 +61,20 @@ public final class CommandCapture {
                 && !LessonServices.isService(args);
     }
 
-    /**
- * The environment for the command.
- */
+    /** The environment for the command. */
     public Map<String, String> environment() {
         var marked = new HashMap<>(environment);
         marked.put(NESTED, "true");
         return marked;
     }
 
-    /**
- * Restarts a service that the command needs; returns the streams for the command.
- */
+    /** Restarts a service that the command needs; returns the streams for the command. */
     public StdStreams begin(StdStreams streams) {
         try {
             var progress = store.progress().filter(it -> it.hasBegun() && !it.isFinished());
             if (progress.isPresent() && LessonServices.mayBeNeededBy(args.getFirst())) {
-                new LessonServices(folder).start(store.draft().parse().startOf(progress.get().step()));
+                new LessonServices(folder)
+                        .start(store.draft().parse().startOf(progress.get().step()));
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -97,9 +86,7 @@ public final class CommandCapture {
                 : streams;
     }
 
-    /**
- * Records the finished command. A failure here does not change its exit code.
- */
+    /** Records the finished command. A failure here does not change its exit code. */
     public void end(int exit, Supplier<Optional<LiveLab>> lab) {
         try {
             var runs = store.progress().filter(it -> !it.isFinished());
@@ -122,17 +109,22 @@ public final class CommandCapture {
     private void record(Lesson lesson, int exit, Supplier<Optional<LiveLab>> lab)
             throws InterruptedException {
         if (!wasForeign && folder.isRecorded() && lesson.uses(args.getFirst())) {
-            folder.save(LessonChecker.OWNER_KEY, lesson.name()); // the lesson has asked for this lab
+            folder.save(
+                    LessonChecker.OWNER_KEY, lesson.name()); // the lesson has asked for this lab
         }
         long at = FaultStore.now();
         var state =
-                new LessonChecker(folder, lab, ProgramLocator.ofThisMachine(environment)).observe(lesson, false);
-        store.history().add(new LessonObservation(at, new RecordedCommand(args, exit, tee.text(), targetNode(state)), state));
+                new LessonChecker(folder, lab, ProgramLocator.ofThisMachine(environment))
+                        .observe(lesson, false);
+        store.history()
+                .add(
+                        new LessonObservation(
+                                at,
+                                new RecordedCommand(args, exit, tee.text(), targetNode(state)),
+                                state));
     }
 
-    /**
- * The single node that the command targets, by its arguments or else its environment.
- */
+    /** The single node that the command targets, by its arguments or else its environment. */
     private String targetNode(ObservedLab state) {
         var typed = String.join(" ", args);
         var named =

@@ -7,37 +7,37 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import turtlelab.classroom.lesson.check.CheckKeyword;
 import turtlelab.classroom.lesson.check.Clauses;
 import turtlelab.classroom.lesson.check.ObservedLab;
-import turtlelab.classroom.lesson.check.CheckKeyword;
+import turtlelab.common.base.InParallel;
+import turtlelab.common.client.PeerPortClient;
+import turtlelab.common.client.RemoteMember;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.join.base.InParallel;
-import turtlelab.join.cluster.RemoteMember;
-import turtlelab.join.cluster.PeerPortClient;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.client.KeyValueClient;
 import turtlelab.labctl.client.NodeStatus;
 import turtlelab.labctl.fault.FaultStore;
-import turtlelab.labctl.fault.kind.Fault;
+import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
- * An observer that probes all nodes of a lab concurrently, collecting only what a lesson's conditions need.
+ * An observer that probes all nodes of a lab concurrently, collecting only what a lesson's
+ * conditions need.
  */
 record LabObserver(LiveLab lab, List<Clauses> conditions) {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final String PROBE = "lesson-probe";
 
-    private record NodeProbe(NodeSpec node, Optional<NodeProcess> process, Optional<NodeStatus> status) {
+    private record NodeProbe(
+            NodeSpec node, Optional<NodeProcess> process, Optional<NodeStatus> status) {
         long term() {
             return status.map(NodeStatus::term).orElse(0L);
         }
     }
 
-    /**
- * What is known without probing: node names and URLs.
- */
+    /** What is known without probing: node names and URLs. */
     static ObservedLab outline(LiveLab lab) {
         var nodes =
                 lab.lab().nodes().stream()
@@ -46,20 +46,26 @@ record LabObserver(LiveLab lab, List<Clauses> conditions) {
         return new ObservedLab(nodes, "", List.of(), 0, List.of(), Map.of(), ObservedLab.NO_WRITE);
     }
 
-    private static ObservedLab.Node node(LiveLab lab, NodeSpec node, ObservedLab.State state, long term) {
-        return new ObservedLab.Node(node.name(), lab.endpoint(node), lab.urls(node).peer(), state, term);
+    private static ObservedLab.Node node(
+            LiveLab lab, NodeSpec node, ObservedLab.State state, long term) {
+        return new ObservedLab.Node(
+                node.name(), lab.endpoint(node), lab.urls(node).peer(), state, term);
     }
 
     /**
- * Probes the lab.
- * @param measures whether to time a write, if a condition needs that
- */
+     * Probes the lab.
+     *
+     * @param measures whether to time a write, if a condition needs that
+     */
     ObservedLab observe(boolean measures) throws InterruptedException {
         var all = InParallel.map(lab.lab().nodes(), this::probe);
         var responding = all.stream().filter(it -> it.status().isPresent()).toList();
         var leaders =
                 responding.stream().filter(it -> it.status().orElseThrow().isLeader()).toList();
-        var leader = leaders.stream().max(Comparator.comparingLong(NodeProbe::term)).map(NodeProbe::node);
+        var leader =
+                leaders.stream()
+                        .max(Comparator.comparingLong(NodeProbe::term))
+                        .map(NodeProbe::node);
         var source = leader.or(() -> responding.stream().map(NodeProbe::node).findFirst());
         return new ObservedLab(
                 all.stream()
@@ -68,7 +74,8 @@ record LabObserver(LiveLab lab, List<Clauses> conditions) {
                 leader.map(NodeSpec::name).orElse(""),
                 source.map(this::members).orElse(List.of()),
                 values(CheckKeyword.CLUSTERS).isEmpty() ? 0 : clusters(all),
-                new FaultStore(lab.faultDaemon()).effective().faults().stream().map(Fault::words).toList(),
+                new FaultStore(lab.faultDaemon())
+                        .effective().faults().stream().map(Fault::words).toList(),
                 source.map(this::keys).orElse(Map.of()),
                 leader.filter(_ -> measures && !values(CheckKeyword.WRITE_MS).isEmpty())
                         .map(this::writeMillis)
@@ -82,7 +89,8 @@ record LabObserver(LiveLab lab, List<Clauses> conditions) {
     private NodeProbe probe(NodeSpec node) {
         var process = lab.process(node);
         var status =
-                process.filter(it -> !it.paused()).flatMap(_ -> lab.client(node).status().toOptional());
+                process.filter(it -> !it.paused())
+                        .flatMap(_ -> lab.client(node).status().toOptional());
         return new NodeProbe(node, process, status);
     }
 
@@ -124,7 +132,8 @@ record LabObserver(LiveLab lab, List<Clauses> conditions) {
     }
 
     private int clusters(List<NodeProbe> all) throws InterruptedException {
-        var running = all.stream().filter(it -> it.process().isPresent()).map(NodeProbe::node).toList();
+        var running =
+                all.stream().filter(it -> it.process().isPresent()).map(NodeProbe::node).toList();
         var ids = InParallel.map(running, this::clusterId);
         return (int) ids.stream().flatMap(Optional::stream).distinct().count();
     }

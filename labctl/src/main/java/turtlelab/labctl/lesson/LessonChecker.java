@@ -7,26 +7,22 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import turtlelab.classroom.lesson.Lesson;
+import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.lesson.LessonSetup;
+import turtlelab.classroom.lesson.check.CheckKeyword;
 import turtlelab.classroom.lesson.check.LessonObservation;
 import turtlelab.classroom.lesson.check.LessonPlaceholders;
 import turtlelab.classroom.lesson.check.ObservedLab;
 import turtlelab.classroom.lesson.check.StepHistory;
-import turtlelab.classroom.lesson.check.CheckKeyword;
-import turtlelab.classroom.lesson.progress.LessonProgress;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.lab.Seat;
 
-/**
- * A checker that evaluates the current step against the lab and records the learner's progress.
- */
+/** A checker that evaluates the current step against the lab and records the learner's progress. */
 public final class LessonChecker {
-    /**
- * The key under which a lab stores the name of the lesson that created it.
- */
+    /** The key under which a lab stores the name of the lesson that created it. */
     static final String OWNER_KEY = "lesson";
 
     static final String NOT_READY =
@@ -39,16 +35,15 @@ public final class LessonChecker {
     private final Supplier<Optional<LiveLab>> lab;
     private final boolean hasEtcd;
 
-    public LessonChecker(LabFolder folder, Supplier<Optional<LiveLab>> lab, ProgramLocator programLocator) {
+    public LessonChecker(
+            LabFolder folder, Supplier<Optional<LiveLab>> lab, ProgramLocator programLocator) {
         this.folder = folder;
         this.store = new ProgressStore(folder);
         this.lab = lab;
         this.hasEtcd = programLocator.onPath("etcd").isPresent();
     }
 
-    /**
- * Checks the step and records it if met; empty if no lesson is active.
- */
+    /** Checks the step and records it if met; empty if no lesson is active. */
     public Optional<LessonSession> check() throws InterruptedException {
         var progress = store.progress();
         if (progress.isEmpty()) {
@@ -56,30 +51,34 @@ public final class LessonChecker {
         }
         var session = evaluate(store.draft().parse(), progress.get());
         return Optional.of(
-                session.unmet().isEmpty() ? update(session, it -> it.metAt(FaultStore.now())) : session);
+                session.unmet().isEmpty()
+                        ? update(session, it -> it.metAt(FaultStore.now()))
+                        : session);
     }
 
-    /**
- * Stores a change to the learner's progress.
- */
+    /** Stores a change to the learner's progress. */
     public LessonSession update(LessonSession session, UnaryOperator<LessonProgress> change) {
         return session.with(store.change(session.progress(), change));
     }
 
-    private LessonSession evaluate(Lesson lesson, LessonProgress progress) throws InterruptedException {
+    private LessonSession evaluate(Lesson lesson, LessonProgress progress)
+            throws InterruptedException {
         var lessonSetup = lesson.startOf(progress.step());
         boolean isRecorded = !canCreate(lessonSetup);
         if (!progress.hasBegun() || progress.met()) {
             var history = store.history().read();
             var last = history.isEmpty() ? ObservedLab.NOTHING : history.getLast().scene();
             var unmet = progress.met() ? List.<String>of() : List.of(NOT_READY);
-            return new LessonSession(lesson, progress, names(lesson, last, history), isRecorded, unmet);
+            return new LessonSession(
+                    lesson, progress, names(lesson, last, history), isRecorded, unmet);
         }
         var timeline = timeline(lesson, progress);
         if (isRecorded) {
             return new LessonSession(lesson, progress, timeline.placeholders(), true, List.of());
         }
-        boolean isGone = lessonSetup.size() > 0 && !folder.saved(OWNER_KEY).equals(Optional.of(lesson.name()));
+        boolean isGone =
+                lessonSetup.size() > 0
+                        && !folder.saved(OWNER_KEY).equals(Optional.of(lesson.name()));
         var unmet = isGone ? List.of(GONE) : timeline.unmet(lesson.step(progress.step()).check());
         return new LessonSession(lesson, progress, timeline.placeholders(), false, unmet);
     }
@@ -88,9 +87,7 @@ public final class LessonChecker {
         return hasEtcd || !lessonSetup.needsEtcd();
     }
 
-    /**
- * The observations of this step, including a new one.
- */
+    /** The observations of this step, including a new one. */
     StepHistory timeline(Lesson lesson, LessonProgress progress) throws InterruptedException {
         var conditions = lesson.step(progress.step()).clauses();
         boolean measures = conditions.anyMatch(it -> it.get(CheckKeyword.WRITE_MS).isPresent());
@@ -101,13 +98,12 @@ public final class LessonChecker {
             store.history().add(LessonObservation.of(at, state.unmeasured()));
         }
         var since = history.stream().filter(it -> it.at() >= progress.here().began());
-        var observations = Stream.concat(since, Stream.of(LessonObservation.of(at, state))).toList();
+        var observations =
+                Stream.concat(since, Stream.of(LessonObservation.of(at, state))).toList();
         return new StepHistory(observations, names(lesson, state, history));
     }
 
-    /**
- * Marks the start of the step; only later events count for it.
- */
+    /** Marks the start of the step; only later events count for it. */
     void begin(Lesson lesson, LessonProgress progress) throws InterruptedException {
         var state = observe(lesson, false);
         long now = FaultStore.now();
@@ -124,7 +120,8 @@ public final class LessonChecker {
 
     LessonPlaceholders names(Lesson lesson, ObservedLab state, List<LessonObservation> history) {
         var host = folder.seat().map(Seat::host).orElse("127.0.0.1");
-        return new LessonPlaceholders(state, Map.of("host", host, "scratch", store.scratch().toString()))
+        return new LessonPlaceholders(
+                        state, Map.of("host", host, "scratch", store.scratch().toString()))
                 .with(lesson.captures(), history);
     }
 }

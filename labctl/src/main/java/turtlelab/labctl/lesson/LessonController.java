@@ -6,20 +6,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import turtlelab.classroom.lesson.Lesson;
+import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.lesson.format.RawLesson;
-import turtlelab.classroom.lesson.progress.LessonProgress;
+import turtlelab.common.base.Deadline;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.machine.MachineDriver;
-import turtlelab.join.base.Deadline;
 import turtlelab.labctl.fault.FaultStore;
+import turtlelab.labctl.lab.CommandLog;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.commands.CommandLog;
 
-/**
- * A controller for the lesson operations that change the lab: start, next, solve and stop.
- */
+/** A controller for the lesson operations that change the lab: start, next, solve and stop. */
 public final class LessonController {
     private final LessonHost host;
     private final ProgressStore store;
@@ -36,32 +34,30 @@ public final class LessonController {
     }
 
     /**
- * Starts a lesson, replacing the existing lab.
- * @param rawLesson with one text only
- * @param replace whether to replace a lab that may hold user data
- */
+     * Starts a lesson, replacing the existing lab.
+     *
+     * @param rawLesson with one text only
+     * @param replace whether to replace a lab that may hold user data
+     */
     public void start(RawLesson rawLesson, Optional<Path> origin, boolean replace)
             throws InterruptedException {
         var lesson = rawLesson.parse();
         checkNothingIsLost(replace);
         var first =
-                LessonProgress.begin(lesson.name(), lesson.minutes(), lesson.steps().size(), FaultStore.now());
+                LessonProgress.begin(
+                        lesson.name(), lesson.minutes(), lesson.steps().size(), FaultStore.now());
         store.begin(rawLesson, origin, first);
         new CommandLog(host.folder(), CommandCapture.READER).enable();
         createLab(lesson, first);
         checker.begin(lesson, first);
     }
 
-    /**
- * Restarts the current lesson.
- */
+    /** Restarts the current lesson. */
     public void reset(boolean replace) throws InterruptedException {
         start(store.draft(), store.origin(), replace);
     }
 
-    /**
- * Advances to the next step, which must exist.
- */
+    /** Advances to the next step, which must exist. */
     public void next(LessonSession session, boolean replace) throws InterruptedException {
         var lesson = session.lesson();
         boolean createsLab = lesson.step(session.progress().step() + 1).start().isPresent();
@@ -76,18 +72,25 @@ public final class LessonController {
     }
 
     /**
- * Runs the step's solution and waits until the step is met. Continues after a failed line, since the learner may have done that part.
- * @return the deviations from the solution
- */
-    public List<String> solve(LessonSession session, Consumer<String> output) throws InterruptedException {
+     * Runs the step's solution and waits until the step is met. Continues after a failed line,
+     * since the learner may have done that part.
+     *
+     * @return the deviations from the solution
+     */
+    public List<String> solve(LessonSession session, Consumer<String> output)
+            throws InterruptedException {
         var runner = new LessonLineRunner(host, checker, session.lesson(), output);
         var problems = new ArrayList<String>();
         for (var line : session.step().solve()) {
             runner.execute(line, session.progress()).ifPresent(problems::add);
         }
-        var timeout = problems.isEmpty() ? LessonLineRunner.TIMEOUT : LessonLineRunner.TIMEOUT.dividedBy(6);
+        var timeout =
+                problems.isEmpty()
+                        ? LessonLineRunner.TIMEOUT
+                        : LessonLineRunner.TIMEOUT.dividedBy(6);
         var deadline = Deadline.in(timeout, host.time());
-        while (checker.check().filter(it -> !it.progress().met()).isPresent() && !deadline.isOver()) {
+        while (checker.check().filter(it -> !it.progress().met()).isPresent()
+                && !deadline.isOver()) {
             host.time().pause(LessonLineRunner.POLL_INTERVAL);
         }
         return problems;
@@ -109,7 +112,9 @@ public final class LessonController {
         new LessonServices(host.folder()).stop();
         if (checker.canCreate(lessonSetup)) {
             host.showProgress("Setting up the lab of this lesson …");
-            new LessonLabBuilder(host, new LessonLineRunner(host, checker, lesson, _ -> {}), progress).build(lessonSetup);
+            new LessonLabBuilder(
+                            host, new LessonLineRunner(host, checker, lesson, _ -> {}), progress)
+                    .build(lessonSetup);
         }
     }
 
@@ -134,7 +139,8 @@ public final class LessonController {
         if (!isEmpty(lab.get())) {
             throw new LabException(
                     LabException.Kind.REFUSED,
-                    ("a lab that no lesson created exists here (%s), and may hold your keys: pass --replace, or run `labctl down`; both remove its data%s")
+                    ("a lab that no lesson created exists here (%s), and may hold your keys: pass"
+                                    + " --replace, or run `labctl down`; both remove its data%s")
                             .formatted(
                                     lab.get().lab().names(),
                                     lab.get().driver() instanceof MachineDriver
@@ -144,9 +150,7 @@ public final class LessonController {
         }
     }
 
-    /**
- * Whether the lab is cheap to recreate and every node reports that it never held a key.
- */
+    /** Whether the lab is cheap to recreate and every node reports that it never held a key. */
     private static boolean isEmpty(LiveLab lab) {
         return lab.lab().driver().equals(LabFile.defaults().driver())
                 && lab.lab().nodes().stream().allMatch(node -> isEmpty(lab, node));
@@ -155,6 +159,9 @@ public final class LessonController {
     private static boolean isEmpty(LiveLab lab, NodeSpec node) {
         var client = lab.client(node);
         return client.status().toOptional().filter(it -> it.revision() <= 1).isPresent()
-                && client.v2("").toOptional().filter(it -> it.findValue("nodes") == null).isPresent();
+                && client.v2("")
+                        .toOptional()
+                        .filter(it -> it.findValue("nodes") == null)
+                        .isPresent();
     }
 }

@@ -16,16 +16,12 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import turtlelab.classroom.lesson.check.RecordedCommand;
 import turtlelab.classroom.lesson.check.LessonObservation;
+import turtlelab.classroom.lesson.check.RecordedCommand;
 
-/**
- * The observations of the current lesson, one JSON line each; any process may append.
- */
+/** The observations of the current lesson, one JSON line each; any process may append. */
 record LessonHistory(Path file) {
-    /**
- * Serializes only record components, not derived getters.
- */
+    /** Serializes only record components, not derived getters. */
     static final JsonMapper JSON =
             JsonMapper.builder().disable(MapperFeature.AUTO_DETECT_IS_GETTERS).build();
 
@@ -46,8 +42,9 @@ record LessonHistory(Path file) {
     }
 
     /**
- * Appends an observation. Beyond the size limit only commands are accepted, up to twice the limit.
- */
+     * Appends an observation. Beyond the size limit only commands are accepted, up to twice the
+     * limit.
+     */
     void add(LessonObservation observation) {
         long maxBytes = observation.call().equals(RecordedCommand.NONE) ? MAX_BYTES : 2 * MAX_BYTES;
         if (file.toFile().length() < maxBytes) {
@@ -55,14 +52,14 @@ record LessonHistory(Path file) {
         }
     }
 
-    /**
- * Appends regardless of the size limit.
- */
+    /** Appends regardless of the size limit. */
     void force(LessonObservation observation) {
         try {
             var line = (JSON.writeValueAsString(observation) + "\n").getBytes(UTF_8);
             try (var channel = FileChannel.open(file, CREATE, APPEND)) {
-                var _ = channel.write(ByteBuffer.wrap(line)); // a single write, as others append too
+                var _ =
+                        channel.write(
+                                ByteBuffer.wrap(line)); // a single write, as others append too
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -2,19 +2,15 @@ package turtlelab.labctl.lesson;
 
 import java.util.List;
 import java.util.Optional;
-import turtlelab.join.base.Clock;
+import turtlelab.common.base.Clock;
 import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
 
-/**
- * The services that a lesson needs from the labctl that runs it.
- */
+/** The services that a lesson needs from the labctl that runs it. */
 public interface LessonHost {
-    /**
- * The exit code and output of a command.
- */
+    /** The exit code and output of a command. */
     record CommandResult(int exit, String output) {}
 
     LabFolder folder();
@@ -25,21 +21,15 @@ public interface LessonHost {
 
     Optional<LiveLab> existingLab();
 
-    /**
- * The lab that the learner's file describes; called only while no lab exists.
- */
+    /** The lab that the learner's file describes; called only while no lab exists. */
     Lab described();
 
     /** This lab in the learner's folder. */
     LiveLab live(Lab lab);
 
-    /**
- * Runs a labctl command against the learner's lab, capturing its output.
- */
+    /** Runs a labctl command against the learner's lab, capturing its output. */
     CommandResult run(List<String> args, String input);
 
-    /**
- * Shows a progress line to the learner.
- */
+    /** Shows a progress line to the learner. */
     void showProgress(String line);
 }

@@ -7,13 +7,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import turtlelab.classroom.lesson.LessonLine;
+import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.lesson.LessonSetup;
 import turtlelab.classroom.lesson.check.LessonPlaceholders;
-import turtlelab.classroom.lesson.progress.LessonProgress;
+import turtlelab.common.base.Deadline;
+import turtlelab.common.base.InParallel;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.base.Deadline;
-import turtlelab.join.base.InParallel;
 import turtlelab.labctl.client.KeyValueClient;
 import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.Engine;
@@ -21,18 +21,17 @@ import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.RelayMode;
-import turtlelab.labctl.lab.room.LabPreflight;
+import turtlelab.labctl.lab.preflight.LabPreflight;
 import turtlelab.labctl.setting.LabSettings;
 
 /**
- * A builder of a lesson's start state. Its nodes are local processes with the default names; addresses, ports and heap come from the learner's lab file.
+ * A builder of a lesson's start state. Its nodes are local processes with the default names;
+ * addresses, ports and heap come from the learner's lab file.
  */
 record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress progress) {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    /**
- * Creates the start state; no lab may exist.
- */
+    /** Creates the start state; no lab may exist. */
     void build(LessonSetup lessonSetup) throws InterruptedException {
         new LessonServices(host.folder()).start(lessonSetup);
         runLines(lessonSetup.first());
@@ -74,11 +73,15 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
         lab.folder().record(lab.lab());
         lab.folder().save(LessonChecker.OWNER_KEY, runner.lesson().name());
         lab.create(nodes, host::showProgress);
-        lab.faultDaemon().setRelayMode(RelayMode.valueOf(lessonSetup.relay().toUpperCase(Locale.ROOT)));
+        lab.faultDaemon()
+                .setRelayMode(RelayMode.valueOf(lessonSetup.relay().toUpperCase(Locale.ROOT)));
         var history = new ProgressStore(host.folder()).history().read();
-        var placeholders = runner.checker().names(runner.lesson(), LabObserver.outline(lab), history);
+        var placeholders =
+                runner.checker().names(runner.lesson(), LabObserver.outline(lab), history);
         var initial =
-                nodes.stream().filter(it -> flags(lessonSetup, nodes.indexOf(it)).isEmpty()).toList();
+                nodes.stream()
+                        .filter(it -> flags(lessonSetup, nodes.indexOf(it)).isEmpty())
+                        .toList();
         InParallel.forEach(
                 nodes,
                 node ->
@@ -87,14 +90,19 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
                                 initial.contains(node)
                                         ? BootstrapConfig.newCluster(
                                                 lab.lab().withNodes(initial), lab.driver())
-                                        : fromFlags(flags(lessonSetup, nodes.indexOf(node)), placeholders)));
+                                        : fromFlags(
+                                                flags(lessonSetup, nodes.indexOf(node)),
+                                                placeholders)));
     }
 
     private static Map<String, String> flags(LessonSetup lessonSetup, int index) {
-        return index < lessonSetup.nodes() ? Map.of() : lessonSetup.waiting().get(index - lessonSetup.nodes());
+        return index < lessonSetup.nodes()
+                ? Map.of()
+                : lessonSetup.waiting().get(index - lessonSetup.nodes());
     }
 
-    private static BootstrapConfig fromFlags(Map<String, String> flags, LessonPlaceholders placeholders) {
+    private static BootstrapConfig fromFlags(
+            Map<String, String> flags, LessonPlaceholders placeholders) {
         var variables = new HashMap<String, String>();
         flags.forEach(
                 (flag, value) ->
@@ -109,7 +117,8 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
         for (var key : keys.entrySet()) {
             BooleanSupplier put =
                     () -> client.put(key.getKey(), key.getValue()).toOptional().isPresent();
-            if (!Deadline.in(LessonLineRunner.TIMEOUT, host.time()).await(LessonLineRunner.POLL_INTERVAL, put)) {
+            if (!Deadline.in(LessonLineRunner.TIMEOUT, host.time())
+                    .await(LessonLineRunner.POLL_INTERVAL, put)) {
                 throw failed("the cluster does not accept the key " + key.getKey());
             }
         }
@@ -128,7 +137,12 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
                 var at = leader.get().client();
                 var _ =
                         host.run(
-                                List.of("ctl", "--endpoints", at, "move-leader", transferee.get().id()),
+                                List.of(
+                                        "ctl",
+                                        "--endpoints",
+                                        at,
+                                        "move-leader",
+                                        transferee.get().id()),
                                 "");
             }
             host.time().pause(LessonLineRunner.POLL_INTERVAL);

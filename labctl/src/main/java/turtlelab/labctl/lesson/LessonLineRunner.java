@@ -8,30 +8,25 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.LessonLine;
+import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.lesson.check.LessonPlaceholders;
 import turtlelab.classroom.lesson.check.ObservedLab;
 import turtlelab.classroom.lesson.check.StepHistory;
-import turtlelab.classroom.lesson.progress.LessonProgress;
+import turtlelab.common.base.Deadline;
 import turtlelab.drivers.exec.ShellCommand;
-import turtlelab.join.base.Deadline;
 
-/**
- * A runner for the lines of a solution or a start state, as a learner would type them.
- */
-record LessonLineRunner(LessonHost host, LessonChecker checker, Lesson lesson, Consumer<String> output) {
+/** A runner for the lines of a solution or a start state, as a learner would type them. */
+record LessonLineRunner(
+        LessonHost host, LessonChecker checker, Lesson lesson, Consumer<String> output) {
     /** Enough for a very busy machine; a wait ends as soon as it can. */
     static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     static final Duration POLL_INTERVAL = Duration.ofMillis(300);
 
-    /**
- * A client request may run into an election.
- */
+    /** A client request may run into an election. */
     private static final int MAX_ATTEMPTS = 3;
 
-    /**
- * Runs one line; returns how it deviated from the expectation, if it did.
- */
+    /** Runs one line; returns how it deviated from the expectation, if it did. */
     Optional<String> execute(LessonLine line, LessonProgress progress) throws InterruptedException {
         return switch (line) {
             case LessonLine.Run run -> run(run, progress);
@@ -39,16 +34,20 @@ record LessonLineRunner(LessonHost host, LessonChecker checker, Lesson lesson, C
                 output.accept("(waiting for %s)".formatted(state));
                 yield await(progress, it -> it.endsWith(state))
                         .map(_ -> Optional.<String>empty())
-                        .orElse(Optional.of("this condition was not met within a minute: " + state));
+                        .orElse(
+                                Optional.of(
+                                        "this condition was not met within a minute: " + state));
             }
         };
     }
 
-    private Optional<String> run(LessonLine.Run run, LessonProgress progress) throws InterruptedException {
+    private Optional<String> run(LessonLine.Run run, LessonProgress progress)
+            throws InterruptedException {
         var all = String.join(" ", run.args()) + run.input();
         var names =
                 all.contains("{")
-                        ? await(progress, it -> it.placeholders().canExpand(all)).map(StepHistory::placeholders)
+                        ? await(progress, it -> it.placeholders().canExpand(all))
+                                .map(StepHistory::placeholders)
                         : Optional.of(new LessonPlaceholders(ObservedLab.NOTHING, Map.of()));
         if (names.isEmpty()) {
             return Optional.of("a placeholder has no value: labctl " + all);

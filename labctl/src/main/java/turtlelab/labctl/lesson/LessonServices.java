@@ -8,20 +8,21 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import turtlelab.classroom.lesson.LessonSetup;
-import turtlelab.drivers.exec.ShellCommand;
-import turtlelab.drivers.exec.LabException;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.Deadline;
+import turtlelab.common.base.IoErrors;
 import turtlelab.drivers.exec.FileTree;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.local.DetachedProcess;
-import turtlelab.join.base.Clock;
-import turtlelab.join.base.Deadline;
-import turtlelab.join.base.IoErrors;
+import turtlelab.labctl.lab.ChildJvm;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.Seat;
-import turtlelab.labctl.lab.background.ChildJvm;
 
 /**
- * The name server and discovery service of a lesson. Each is a labctl process that {@code down} stops.
+ * The name server and discovery service of a lesson. Each is a labctl process that {@code down}
+ * stops.
  */
 record LessonServices(LabFolder folder) {
     private static final String MAIN = "turtlelab.labctl.cli.Labctl";
@@ -33,9 +34,7 @@ record LessonServices(LabFolder folder) {
         return COMMANDS.contains(args.getFirst()) && args.contains("serve");
     }
 
-    /**
- * Whether this command may need a service.
- */
+    /** Whether this command may need a service. */
     static boolean mayBeNeededBy(String commandName) {
         return COMMANDS.stream().anyMatch(commandName::startsWith);
     }
@@ -56,7 +55,9 @@ record LessonServices(LabFolder folder) {
             daemon.process()
                     .flatMap(it -> ProcessHandle.of(it.pid()))
                     .ifPresent(ProcessHandle::destroyForcibly);
-            var _ = Deadline.in(TIMEOUT, Clock.SYSTEM).await(POLL_INTERVAL, () -> daemon.process().isEmpty());
+            var _ =
+                    Deadline.in(TIMEOUT, Clock.SYSTEM)
+                            .await(POLL_INTERVAL, () -> daemon.process().isEmpty());
         }
         FileTree.remove(new ProgressStore(folder).services());
     }

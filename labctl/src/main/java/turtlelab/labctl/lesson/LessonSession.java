@@ -4,17 +4,22 @@ import java.util.List;
 import java.util.Optional;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.lesson.Lesson;
+import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.lesson.LessonStep;
 import turtlelab.classroom.lesson.check.LessonPlaceholders;
-import turtlelab.classroom.lesson.progress.LessonProgress;
 
 /**
  * The state of the current lesson after one check of its lab.
+ *
  * @param isRecorded whether this step is read-only, because it needs etcd and none is installed
  * @param unmet the sentences of its unmet conditions
  */
 public record LessonSession(
-        Lesson lesson, LessonProgress progress, LessonPlaceholders placeholders, boolean isRecorded, List<String> unmet) {
+        Lesson lesson,
+        LessonProgress progress,
+        LessonPlaceholders placeholders,
+        boolean isRecorded,
+        List<String> unmet) {
 
     public LessonStep step() {
         return lesson.step(progress.step());
@@ -25,16 +30,17 @@ public record LessonSession(
         return unmet.contains(LessonChecker.GONE) || unmet.contains(LessonChecker.NOT_READY);
     }
 
-    /**
- * The text of this step.
- */
+    /** The text of this step. */
     public String text() {
         return placeholders.expand(step().recorded().filter(_ -> isRecorded).orElse(step().text()));
     }
 
     /** The hints that were asked for. */
     public List<String> hints() {
-        return step().hints().stream().limit(progress.here().hints()).map(placeholders::expand).toList();
+        return step().hints().stream()
+                .limit(progress.here().hints())
+                .map(placeholders::expand)
+                .toList();
     }
 
     /** Its question; the right answer is in it only once the step is met. */
@@ -51,9 +57,7 @@ public record LessonSession(
                                                 .filter(_ -> progress.met())));
     }
 
-    /**
- * The whole state as an event for the page.
- */
+    /** The whole state as an event for the page. */
     public LabEvent.Lesson event(Optional<String> notice) {
         return new LabEvent.Lesson(
                 lesson.name(),

@@ -9,15 +9,13 @@ import java.util.function.Supplier;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.LabEventSource;
 import turtlelab.classroom.lesson.format.InvalidLessonException;
+import turtlelab.common.base.Clock;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.base.Clock;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
 
-/**
- * An event source that publishes the learner's progress every second.
- */
+/** An event source that publishes the learner's progress every second. */
 public final class LessonSource implements LabEventSource {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 

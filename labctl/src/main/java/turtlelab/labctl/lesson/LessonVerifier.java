@@ -6,10 +6,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import turtlelab.classroom.lesson.Lesson;
-import turtlelab.join.base.Json;
+import turtlelab.common.base.Json;
 
 /**
- * A verifier that walks through a lesson with the {@code labctl lesson} commands, running each step's solution.
+ * A verifier that walks through a lesson with the {@code labctl lesson} commands, running each
+ * step's solution.
+ *
  * @param labctl runs a command in a directory without a lab
  * @param output receives what a learner would see
  * @param stage receives short progress messages
@@ -21,9 +23,7 @@ public record LessonVerifier(
     private static final int GREEN = 0;
     private static final int RED = 7;
 
-    /**
- * An exception that ends the verification at the first failure.
- */
+    /** An exception that ends the verification at the first failure. */
     private static final class DefectException extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -33,9 +33,10 @@ public record LessonVerifier(
     }
 
     /**
- * The first defect of the lesson; empty if it passes.
- * @param startArgs the arguments of {@code lesson start}
- */
+     * The first defect of the lesson; empty if it passes.
+     *
+     * @param startArgs the arguments of {@code lesson start}
+     */
     public Optional<String> findDefect(Lesson lesson, List<String> startArgs) {
         try {
             expect("it does not start", "start", startArgs);
@@ -63,9 +64,7 @@ public record LessonVerifier(
         stage.accept(name + " was red, and is green");
     }
 
-    /**
- * Requires the check to fail; returns false for a recorded step.
- */
+    /** Requires the check to fail; returns false for a recorded step. */
     private boolean isRed(String what) throws DefectException {
         var result = labctl.apply(List.of("lesson", "check", "--json"));
         if (result.exit() == GREEN && Json.read(result.output()).path("recorded").asBoolean()) {
@@ -77,14 +76,17 @@ public record LessonVerifier(
                             ? what + " is green before anything was done"
                             : what + " cannot be checked:\n" + result.output());
         }
-        if (result.output().contains(LessonChecker.GONE) || result.output().contains(LessonChecker.NOT_READY)) {
+        if (result.output().contains(LessonChecker.GONE)
+                || result.output().contains(LessonChecker.NOT_READY)) {
             throw new DefectException(what + " has no lab");
         }
         return true;
     }
 
     private void expect(String error, String subcommand, List<String> more) throws DefectException {
-        var result = labctl.apply(Stream.concat(Stream.of("lesson", subcommand), more.stream()).toList());
+        var result =
+                labctl.apply(
+                        Stream.concat(Stream.of("lesson", subcommand), more.stream()).toList());
         if (!subcommand.equals("check") && !subcommand.equals("reset")) {
             result.output().lines().forEach(output);
         }

@@ -5,9 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 
-/**
- * A tee that forwards all output and retains its beginning and end.
- */
+/** A tee that forwards all output and retains its beginning and end. */
 final class OutputTee {
     private static final int HALF = 4096;
 
@@ -40,8 +38,8 @@ final class OutputTee {
     }
 
     /**
- * A stream that forwards text as text, since the target may substitute labctl's invoked name.
- */
+     * A stream that forwards text as text, since the target may substitute labctl's invoked name.
+     */
     private final class TeeStream extends PrintStream {
         private final PrintStream stream;
 

@@ -16,19 +16,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.lesson.format.RawLesson;
-import turtlelab.classroom.lesson.progress.LessonProgress;
+import turtlelab.common.text.AtomicFile;
 import turtlelab.drivers.exec.FileTree;
-import turtlelab.join.text.AtomicFile;
 import turtlelab.labctl.lab.LabFolder;
 
 /**
- * The stored lesson state of one learner, in {@code .lab-lessons} beside the lab's directory ({@code .lab-3-lessons} for a seat). It survives {@code down}. Several processes may use it at once.
+ * The stored lesson state of one learner, in {@code .lab-lessons} beside the lab's directory
+ * ({@code .lab-3-lessons} for a seat). It survives {@code down}. Several processes may use it at
+ * once.
  */
 public final class ProgressStore {
-    /**
- * Separates the messages in the teacher's notice.
- */
+    /** Separates the messages in the teacher's notice. */
     public static final String NOTICE_SEPARATOR = "\n\n";
 
     private static final JsonMapper JSON = LessonHistory.JSON;
@@ -40,9 +40,7 @@ public final class ProgressStore {
         path = folder.path().resolveSibling(folder.path().getFileName() + "-lessons");
     }
 
-    /**
- * The learner's progress; empty if no lesson is active. Contacts no node.
- */
+    /** The learner's progress; empty if no lesson is active. Contacts no node. */
     public Optional<LessonProgress> progress() {
         try {
             var text = read(PROGRESS);
@@ -54,30 +52,22 @@ public final class ProgressStore {
         }
     }
 
-    /**
- * The teacher's notice, kept until the learner has read it and continued.
- */
+    /** The teacher's notice, kept until the learner has read it and continued. */
     public Optional<String> notice() {
         return read("notice");
     }
 
-    /**
- * Stores the teacher's notice, replacing an earlier one.
- */
+    /** Stores the teacher's notice, replacing an earlier one. */
     public void setNotice(String text) {
         write("notice", text);
     }
 
-    /**
- * Deletes the notice once the learner has read it and continued.
- */
+    /** Deletes the notice once the learner has read it and continued. */
     public void dropNotice() {
         FileTree.remove(path.resolve("notice"));
     }
 
-    /**
- * The names of the completed lessons.
- */
+    /** The names of the completed lessons. */
     public List<String> finished() {
         return read("finished").orElse("").lines().toList();
     }
@@ -97,9 +87,7 @@ public final class ProgressStore {
                         RawLesson.TEXT, read(RawLesson.TEXT).orElse("")));
     }
 
-    /**
- * Replaces the current lesson.
- */
+    /** Replaces the current lesson. */
     void begin(RawLesson rawLesson, Optional<Path> origin, LessonProgress first) {
         clear();
         rawLesson.files().forEach(this::write);
@@ -113,16 +101,12 @@ public final class ProgressStore {
         write(PROGRESS, json(first));
     }
 
-    /**
- * Clears the current lesson, but keeps the list of completed ones.
- */
+    /** Clears the current lesson, but keeps the list of completed ones. */
     void clear() {
         Stream.of(path.resolve(PROGRESS), history().file(), scratch()).forEach(FileTree::remove);
     }
 
-    /**
- * Updates the progress, unless it has moved to another step meanwhile.
- */
+    /** Updates the progress, unless it has moved to another step meanwhile. */
     LessonProgress change(LessonProgress seen, UnaryOperator<LessonProgress> change) {
         synchronized (ProgressStore.class) { // a file's lock keeps out other processes only
             try (var file = FileChannel.open(path.resolve("lock"), CREATE, WRITE);
@@ -157,9 +141,7 @@ public final class ProgressStore {
         return path.resolve("scratch");
     }
 
-    /**
- * The directory of background services.
- */
+    /** The directory of background services. */
     Path services() {
         return path.resolve("services");
     }

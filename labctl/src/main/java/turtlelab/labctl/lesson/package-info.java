@@ -1,6 +1,4 @@
-/**
- * Lessons in a lab: start states, cluster observation and the learner's progress.
- */
+/** Lessons in a lab: start states, cluster observation and the learner's progress. */
 @NullMarked
 package turtlelab.labctl.lesson;
 

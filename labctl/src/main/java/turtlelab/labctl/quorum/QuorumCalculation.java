@@ -2,12 +2,13 @@ package turtlelab.labctl.quorum;
 
 import java.util.ArrayList;
 import java.util.List;
-import turtlelab.join.quorum.QuorumGuard;
-import turtlelab.join.quorum.QuorumVerdict;
-import turtlelab.join.quorum.Voters;
+import turtlelab.common.quorum.QuorumGuard;
+import turtlelab.common.quorum.QuorumVerdict;
+import turtlelab.common.quorum.Voters;
 
 /**
  * A dry run of membership changes, applied one at a time.
+ *
  * @param lines the output, in order
  * @param allowed whether every step is safe
  */
@@ -16,14 +17,10 @@ public record QuorumCalculation(List<String> lines, boolean allowed) {
         lines = List.copyOf(lines);
     }
 
-    /**
- * The changes to simulate: dead members removed, live members removed, members added.
- */
+    /** The changes to simulate: dead members removed, live members removed, members added. */
     public record Plan(int removeDead, int remove, int add, boolean asLearners) {}
 
-    /**
- * Simulates the plan for these voters, some of which may be down.
- */
+    /** Simulates the plan for these voters, some of which may be down. */
     public static QuorumCalculation of(Voters now, Plan plan) {
         var calculation = new Simulation(now);
         calculation.lines.add(describe(now));
@@ -44,9 +41,7 @@ public record QuorumCalculation(List<String> lines, boolean allowed) {
         return now + ": " + tolerance + ".";
     }
 
-    /**
- * Formats one decision as output lines.
- */
+    /** Formats one decision as output lines. */
     public static List<String> format(String what, QuorumVerdict verdict) {
         return switch (verdict) {
             case QuorumVerdict.Allowed(var calculation, var warning) -> {
@@ -59,9 +54,7 @@ public record QuorumCalculation(List<String> lines, boolean allowed) {
         };
     }
 
-    /**
- * The mutable state of the dry run.
- */
+    /** The mutable state of the dry run. */
     private static final class Simulation {
         private final List<String> lines = new ArrayList<>();
         private Voters now;
@@ -75,9 +68,7 @@ public record QuorumCalculation(List<String> lines, boolean allowed) {
             QuorumVerdict take(Simulation calculation);
         }
 
-        /**
- * Stops at the first refused step, since later steps depend on it.
- */
+        /** Stops at the first refused step, since later steps depend on it. */
         void each(int times, String what, Step step) {
             for (int i = 0; i < times && allowed; i++) {
                 var verdict = step.take(this);
@@ -103,7 +94,8 @@ public record QuorumCalculation(List<String> lines, boolean allowed) {
         QuorumVerdict removeDead() {
             var verdict =
                     now.down() == 0
-                            ? new QuorumVerdict.Refused(now + ": no member is down.", "remove a live one")
+                            ? new QuorumVerdict.Refused(
+                                    now + ": no member is down.", "remove a live one")
                             : QuorumGuard.remove(now, false);
             now = verdict.allowed() ? afterRemoval(now.healthy()) : now;
             return verdict;

@@ -2,21 +2,17 @@ package turtlelab.labctl.quorum;
 
 import java.util.List;
 import java.util.function.Predicate;
+import turtlelab.common.client.MembershipStatus;
+import turtlelab.common.client.MembershipStatus.Probed;
+import turtlelab.common.client.RemoteMember;
+import turtlelab.common.quorum.QuorumGuard;
+import turtlelab.common.quorum.QuorumVerdict;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.cluster.RemoteMember;
-import turtlelab.join.cluster.MembershipStatus;
-import turtlelab.join.cluster.MembershipStatus.Probed;
-import turtlelab.join.quorum.QuorumGuard;
-import turtlelab.join.quorum.QuorumVerdict;
 
-/**
- * A what-if analysis that applies the quorum guard to the current state of a live cluster.
- */
+/** A what-if analysis that applies the quorum guard to the current state of a live cluster. */
 public record QuorumWhatIf(MembershipStatus cluster) {
 
-    /**
- * The effect of stopping these members' daemons now.
- */
+    /** The effect of stopping these members' daemons now. */
     public QuorumVerdict stopping(List<String> names) {
         var stopping = names.stream().map(this::find).distinct().toList();
         var voting =
@@ -26,9 +22,7 @@ public record QuorumWhatIf(MembershipStatus cluster) {
         return QuorumGuard.lose(cluster.voters(), (int) voting);
     }
 
-    /**
- * The effect of removing this member.
- */
+    /** The effect of removing this member. */
     public QuorumVerdict removing(String name) {
         var status = find(name);
         return status.member().learner()
@@ -37,9 +31,7 @@ public record QuorumWhatIf(MembershipStatus cluster) {
                 : QuorumGuard.remove(cluster.voters(), !status.health().dead());
     }
 
-    /**
- * The effect of adding a member that may never start.
- */
+    /** The effect of adding a member that may never start. */
     public QuorumVerdict adding(boolean asLearner) {
         return asLearner
                 ? QuorumGuard.addLearner(cluster.voters(), cluster.learners())
@@ -56,7 +48,11 @@ public record QuorumWhatIf(MembershipStatus cluster) {
     }
 
     private LabException unknown(String name) {
-        var known = cluster.members().stream().map(status -> status.member().displayName()).sorted().toList();
+        var known =
+                cluster.members().stream()
+                        .map(status -> status.member().displayName())
+                        .sorted()
+                        .toList();
         return new LabException(
                 LabException.Kind.CONFIGURATION,
                 "the cluster has no member '%s'; its members are %s"

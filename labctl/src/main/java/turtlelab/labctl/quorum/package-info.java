@@ -1,6 +1,4 @@
-/**
- * Predictions of how a change or a failure would affect a cluster's quorum.
- */
+/** Predictions of how a change or a failure would affect a cluster's quorum. */
 @NullMarked
 package turtlelab.labctl.quorum;
 

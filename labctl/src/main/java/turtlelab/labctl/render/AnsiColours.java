@@ -4,18 +4,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/**
- * A highlighter for keywords; apply it after all column widths have been computed.
- */
+/** A highlighter for keywords; apply it after all column widths have been computed. */
 public final class AnsiColours {
 
     private static final Pattern WORD = Pattern.compile("\\b[a-z]+\\b");
 
     private AnsiColours() {}
 
-    /**
- * The colours that every terminal supports.
- */
+    /** The colours that every terminal supports. */
     public enum Colour {
         RED("31"),
         GREEN("32"),

@@ -4,9 +4,7 @@ import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * A progress display for terminals: one line per node, rewritten in place.
- */
+/** A progress display for terminals: one line per node, rewritten in place. */
 public final class LiveProgress implements ProgressReporter {
 
     private static final String UP_AND_CLEAR_LINE = "\033[1A\033[2K";
@@ -49,9 +47,7 @@ public final class LiveProgress implements ProgressReporter {
         out.flush();
     }
 
-    /**
- * Truncated to the terminal's width, since a wrapped line would break the redraw.
- */
+    /** Truncated to the terminal's width, since a wrapped line would break the redraw. */
     private String line(String node, String stage) {
         var text = "%-10s %s".formatted(node, stage);
         return text.substring(0, Math.min(text.length(), width - 1)) + System.lineSeparator();

@@ -4,9 +4,7 @@ import java.io.PrintStream;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * A progress display for logs and pipes: one line for each change of stage.
- */
+/** A progress display for logs and pipes: one line for each change of stage. */
 public final class PlainProgress implements ProgressReporter {
 
     private final PrintStream out;

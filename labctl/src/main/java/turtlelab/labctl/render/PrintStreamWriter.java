@@ -4,9 +4,7 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.Writer;
 
-/**
- * A writer that passes text to a stream as strings instead of encoding it to bytes.
- */
+/** A writer that passes text to a stream as strings instead of encoding it to bytes. */
 public final class PrintStreamWriter extends Writer {
 
     private final PrintStream stream;

@@ -6,19 +6,23 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The name by which labctl was invoked: {@code labctl} if it is on the PATH, else the typed path. Messages use {@code labctl}; on output, suggested commands get the name that works here.
+ * The name by which labctl was invoked: {@code labctl} if it is on the PATH, else the typed path.
+ * Messages use {@code labctl}; on output, suggested commands get the name that works here.
+ *
  * @param called the name, quoted if a shell needs it
- * @param hint matches labctl before a subcommand, except at the start of a line, where it is the message prefix
+ * @param hint matches labctl before a subcommand, except at the start of a line, where it is the
+ *     message prefix
  */
 public record ProgramName(String called, Pattern hint) {
 
     private static final String PLAIN = "labctl";
 
     /**
- * Creates the name to use in suggested commands.
- * @param typed how the launcher was invoked
- * @param commands the subcommands that mark a preceding labctl as a suggested command
- */
+     * Creates the name to use in suggested commands.
+     *
+     * @param typed how the launcher was invoked
+     * @param commands the subcommands that mark a preceding labctl as a suggested command
+     */
     public static ProgramName of(String typed, Collection<String> commands) {
         if (typed.equals(PLAIN)) {
             return new ProgramName(PLAIN, Pattern.compile(PLAIN));
@@ -29,9 +33,7 @@ public record ProgramName(String called, Pattern hint) {
         return new ProgramName(shellQuoted(typed), Pattern.compile(hint));
     }
 
-    /**
- * Quotes the path; falls back to the plain name if a shell or JSON would need escapes.
- */
+    /** Quotes the path; falls back to the plain name if a shell or JSON would need escapes. */
     private static String shellQuoted(String typed) {
         if (typed.matches("[\\w./~+@:,-]+")) {
             return typed;
@@ -44,16 +46,12 @@ public record ProgramName(String called, Pattern hint) {
         return hint.matcher(text).replaceAll(Matcher.quoteReplacement(called));
     }
 
-    /**
- * The number of columns that this name adds to a line with a hint.
- */
+    /** The number of columns that this name adds to a line with a hint. */
     public int extraWidth() {
         return called.length() - PLAIN.length();
     }
 
-    /**
- * Wraps the stream so that printed hints use this name. Raw bytes are not changed.
- */
+    /** Wraps the stream so that printed hints use this name. Raw bytes are not changed. */
     public PrintStream wrap(PrintStream stream) {
         return called.equals(PLAIN) ? stream : new RenamingStream(stream);
     }

@@ -1,27 +1,19 @@
 package turtlelab.labctl.render;
 
-/**
- * A display of each node's progress. Thread-safe.
- */
+/** A display of each node's progress. Thread-safe. */
 public interface ProgressReporter extends AutoCloseable {
 
-    /**
- * Reports that the node has reached this stage, a word or two.
- */
+    /** Reports that the node has reached this stage, a word or two. */
     void stage(String node, String stage);
 
-    /**
- * Prints a message on its own line.
- */
+    /** Prints a message on its own line. */
     void note(String text);
 
     /** No more stages will come. */
     @Override
     void close();
 
-    /**
- * A reporter that prints nothing.
- */
+    /** A reporter that prints nothing. */
     static ProgressReporter silent() {
         return new ProgressReporter() {
             @Override

@@ -2,9 +2,7 @@ package turtlelab.labctl.render;
 
 import java.util.Locale;
 
-/**
- * A formatter for human-readable memory and disk sizes.
- */
+/** A formatter for human-readable memory and disk sizes. */
 public final class SizeFormat {
 
     private static final long KIB = 1024;

@@ -7,13 +7,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.common.base.StdStreams;
 import turtlelab.drivers.exec.CommandFailedException;
 import turtlelab.drivers.exec.LocalShell;
-import turtlelab.join.base.StdStreams;
+import turtlelab.drivers.exec.ShellCommand;
 
 /**
  * The capabilities of the user's terminal.
+ *
  * @param live stderr is a terminal, where lines can be rewritten
  * @param colours stdout is a terminal and colours are not disabled (see no-color.org)
  * @param width of the terminal in columns; effectively unlimited for a pipe
@@ -24,9 +25,7 @@ public record Terminal(boolean live, boolean colours, int width) {
     private static final int DEFAULT_WIDTH = 80;
     private static final int MIN_WIDTH = 40;
 
-    /**
- * No terminal: all output goes to files and pipes.
- */
+    /** No terminal: all output goes to files and pipes. */
     public static Terminal none() {
         return new Terminal(false, false, UNLIMITED_WIDTH);
     }
@@ -47,9 +46,7 @@ public record Terminal(boolean live, boolean colours, int width) {
         return streams.areInheritable() && isTerminal(1);
     }
 
-    /**
- * The progress display that suits this terminal.
- */
+    /** The progress display that suits this terminal. */
     public ProgressReporter progress(StdStreams streams) {
         return live ? new LiveProgress(streams.err(), width) : new PlainProgress(streams.err());
     }
@@ -71,9 +68,7 @@ public record Terminal(boolean live, boolean colours, int width) {
                 : DEFAULT_WIDTH;
     }
 
-    /**
- * The terminal's width according to stty.
- */
+    /** The terminal's width according to stty. */
     private static String size() {
         var shell = new LocalShell(Duration.ofSeconds(2));
         try {

@@ -4,9 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/**
- * A text table whose columns fit their content; overlong cells are truncated with an ellipsis.
- */
+/** A text table whose columns fit their content; overlong cells are truncated with an ellipsis. */
 public final class TerminalTable {
 
     private static final String GAP = "  ";

@@ -1,6 +1,4 @@
-/**
- * Terminal output: tables, progress lines, colours.
- */
+/** Terminal output: tables, progress lines, colours. */
 @NullMarked
 package turtlelab.labctl.render;
 

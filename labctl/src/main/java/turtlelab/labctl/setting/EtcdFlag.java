@@ -4,23 +4,23 @@ import java.util.Locale;
 
 /**
  * One of etcd's flags.
+ *
  * @param group its section in the help
  * @param kind the type of its value in the flag table
  * @param hasEffect whether turtled implements it
  */
 record EtcdFlag(String name, String group, String kind, FlagFormat format, boolean hasEffect) {
 
-    /**
- * The name in the environment and in a node's settings file.
- */
+    /** The name in the environment and in a node's settings file. */
     String variable() {
         return "ETCD_" + name.toUpperCase(Locale.ROOT).replace('-', '_');
     }
 
     /**
- * Converts this text to the form that etcd accepts.
- * @throws IllegalArgumentException when it is invalid
- */
+     * Converts this text to the form that etcd accepts.
+     *
+     * @throws IllegalArgumentException when it is invalid
+     */
     String value(String text) {
         return format.parser()
                 .apply(text)

@@ -12,10 +12,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import turtlelab.join.base.Spelling;
+import turtlelab.common.base.Spelling;
 
 /**
- * The catalog of etcd 3.4's flags, read from turtled's flag table: one {@code name|kind|default|support|help} line each, under group titles.
+ * The catalog of etcd 3.4's flags, read from turtled's flag table: one {@code
+ * name|kind|default|support|help} line each, under group titles.
  */
 final class EtcdFlags {
 
@@ -35,9 +36,10 @@ final class EtcdFlags {
     }
 
     /**
- * The user-settable flag of this name.
- * @throws IllegalArgumentException when it is unknown, or reserved by the lab
- */
+     * The user-settable flag of this name.
+     *
+     * @throws IllegalArgumentException when it is unknown, or reserved by the lab
+     */
     static EtcdFlag settable(String input) {
         var flag = find(input).orElseThrow(() -> new IllegalArgumentException(unknown(input)));
         ReservedFlags.of(flag)
@@ -55,12 +57,13 @@ final class EtcdFlags {
         return Optional.ofNullable(BY_NAME.get(normalize(input)));
     }
 
-    /**
- * The flag with this name, or with the closest spelling.
- */
+    /** The flag with this name, or with the closest spelling. */
     static Optional<EtcdFlag> closest(String input) {
         return find(input)
-                .or(() -> Spelling.nearest(normalize(input), BY_NAME.keySet()).flatMap(EtcdFlags::find));
+                .or(
+                        () ->
+                                Spelling.nearest(normalize(input), BY_NAME.keySet())
+                                        .flatMap(EtcdFlags::find));
     }
 
     private static String normalize(String input) {
@@ -78,12 +81,11 @@ final class EtcdFlags {
                 : "there is no flag '%s': did you mean %s?".formatted(input, suggestions);
     }
 
-    /**
- * The names that contain this text, or else the closest spelling.
- */
+    /** The names that contain this text, or else the closest spelling. */
     private static List<String> suggestions(String input) {
         var names = all().stream().filter(EtcdFlags::isSettable).map(EtcdFlag::name).toList();
-        var longer = names.stream().filter(name -> name.contains(input)).limit(MAX_SUGGESTIONS).toList();
+        var longer =
+                names.stream().filter(name -> name.contains(input)).limit(MAX_SUGGESTIONS).toList();
         return longer.isEmpty() ? Spelling.nearest(input, names).stream().toList() : longer;
     }
 
@@ -108,7 +110,11 @@ final class EtcdFlags {
 
     private static EtcdFlag flag(String group, String... cells) {
         return new EtcdFlag(
-                cells[0], group, cells[1], FlagFormat.of(cells[0], cells[1]), cells[3].equals("WORKS"));
+                cells[0],
+                group,
+                cells[1],
+                FlagFormat.of(cells[0], cells[1]),
+                cells[3].equals("WORKS"));
     }
 
     private static String table() {

@@ -3,9 +3,7 @@ package turtlelab.labctl.setting;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * A check for values that are valid alone but not together: etcd refuses to start with them.
- */
+/** A check for values that are valid alone but not together: etcd refuses to start with them. */
 final class FlagConflicts {
 
     private static final long MIN_HEARTBEATS = 5;
@@ -13,9 +11,7 @@ final class FlagConflicts {
 
     private FlagConflicts() {}
 
-    /**
- * Returns the conflict in a node's variables and its fix, or empty if there is none.
- */
+    /** Returns the conflict in a node's variables and its fix, or empty if there is none. */
     static Optional<String> find(Map<String, String> variables) {
         return timers(variables).or(() -> compaction(variables)).or(() -> leases(variables));
     }

@@ -8,10 +8,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import turtlelab.ctl.flag.GoDuration;
+import turtlelab.etcdctl.flag.GoDuration;
 
 /**
  * The accepted syntax of a flag's value, and its conversion to etcd's form.
+ *
  * @param examples examples for error messages
  * @param parser converts to etcd's form; empty if the text is invalid
  */
@@ -24,20 +25,24 @@ record FlagFormat(String examples, Function<String, Optional<String>> parser) {
     private static final BigDecimal KILO = BigDecimal.valueOf(1024);
     private static final String UNITS = " kmgt";
 
-    private static final FlagFormat TEXT = new FlagFormat("one line of text", text -> matching(LINE, text));
-    private static final FlagFormat BOOLEAN = new FlagFormat("true or false", FlagFormat::parseBoolean);
-    private static final FlagFormat COUNT = new FlagFormat("a whole number", text -> matching(INTEGER, text));
-    private static final FlagFormat BYTES = new FlagFormat("16M, 2GiB, or a number of bytes", FlagFormat::bytes);
+    private static final FlagFormat TEXT =
+            new FlagFormat("one line of text", text -> matching(LINE, text));
+    private static final FlagFormat BOOLEAN =
+            new FlagFormat("true or false", FlagFormat::parseBoolean);
+    private static final FlagFormat COUNT =
+            new FlagFormat("a whole number", text -> matching(INTEGER, text));
+    private static final FlagFormat BYTES =
+            new FlagFormat("16M, 2GiB, or a number of bytes", FlagFormat::bytes);
     private static final FlagFormat DURATION = new FlagFormat("500ms, 10s or 1h", FlagFormat::time);
-    private static final FlagFormat ORIGINS = new FlagFormat("http://HOST:PORT, or several", FlagFormat::origins);
+    private static final FlagFormat ORIGINS =
+            new FlagFormat("http://HOST:PORT, or several", FlagFormat::origins);
 
-    /**
- * Flags whose type is not specific enough: numbers with a unit, and enumerations.
- */
+    /** Flags whose type is not specific enough: numbers with a unit, and enumerations. */
     private static final Map<String, FlagFormat> SPECIAL =
             Map.of(
                     "quota-backend-bytes",
-                    new FlagFormat("16M, 2GiB, a number of bytes, or -1 for no limit", FlagFormat::quota),
+                    new FlagFormat(
+                            "16M, 2GiB, a number of bytes, or -1 for no limit", FlagFormat::quota),
                     "heartbeat-interval",
                     in(Duration.ofMillis(1), "100ms, or a number of milliseconds"),
                     "election-timeout",
@@ -56,9 +61,10 @@ record FlagFormat(String examples, Function<String, Optional<String>> parser) {
                     oneOf("basic", "extensive"));
 
     /**
- * The format of this flag's value.
- * @param kind its type in the flag table
- */
+     * The format of this flag's value.
+     *
+     * @param kind its type in the flag table
+     */
     static FlagFormat of(String flag, String kind) {
         var special = SPECIAL.get(flag);
         if (special != null) {
@@ -79,9 +85,7 @@ record FlagFormat(String examples, Function<String, Optional<String>> parser) {
                 text -> Stream.of(choices).filter(text::equalsIgnoreCase).findFirst());
     }
 
-    /**
- * A positive number of these units, or a duration.
- */
+    /** A positive number of these units, or a duration. */
     private static FlagFormat in(Duration unit, String examples) {
         return new FlagFormat(
                 examples,
@@ -116,9 +120,7 @@ record FlagFormat(String examples, Function<String, Optional<String>> parser) {
         return text.equals("-1") ? Optional.of(text) : bytes(text);
     }
 
-    /**
- * Parses a size in multiples of 1024, like etcd's own sizes.
- */
+    /** Parses a size in multiples of 1024, like etcd's own sizes. */
     private static Optional<String> bytes(String text) {
         var size = SIZE.matcher(text.toLowerCase(Locale.ROOT));
         if (!size.matches()) {

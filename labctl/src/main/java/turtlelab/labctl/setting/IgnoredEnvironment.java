@@ -9,15 +9,14 @@ import java.util.stream.Stream;
 import turtlelab.drivers.exec.ShellCommand;
 
 /**
- * The warnings about etcd variables in labctl's own environment. Nodes inherit none of them, since their next start may come from another shell.
+ * The warnings about etcd variables in labctl's own environment. Nodes inherit none of them, since
+ * their next start may come from another shell.
  */
 public final class IgnoredEnvironment {
 
     private static final String PREFIX = "ETCD_";
 
-    /**
- * Defined by many container images, but not a setting.
- */
+    /** Defined by many container images, but not a setting. */
     private static final String IMAGE_VERSION = "ETCD_VERSION";
 
     private IgnoredEnvironment() {}
@@ -34,9 +33,10 @@ public final class IgnoredEnvironment {
     }
 
     /**
- * Returns warnings that show how to set each variable, or that the lab sets it itself.
- * @param known the settings that are already in effect
- */
+     * Returns warnings that show how to set each variable, or that the lab sets it itself.
+     *
+     * @param known the settings that are already in effect
+     */
     public static List<String> warnings(Map<String, String> environment, LabSettings known) {
         var variables =
                 environment.entrySet().stream()

@@ -10,23 +10,25 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The user's etcd flags for a lab's nodes, in addition to those that the lab sets. Each value is valid on its own.
- * @param written values as the user wrote them, keyed by flag for all nodes ({@code log-level}) or by node and flag for one ({@code turtle2:log-level})
+ * The user's etcd flags for a lab's nodes, in addition to those that the lab sets. Each value is
+ * valid on its own.
+ *
+ * @param written values as the user wrote them, keyed by flag for all nodes ({@code log-level}) or
+ *     by node and flag for one ({@code turtle2:log-level})
  */
 @JsonDeserialize(using = SettingsDeserializer.class)
 public record LabSettings(@JsonValue Map<String, String> written) {
 
-    /**
- * All defaults.
- */
+    /** All defaults. */
     public static final LabSettings NONE = new LabSettings(Map.of());
 
     private static final String SEPARATOR = ":";
 
     /**
- * Validates each setting.
- * @throws IllegalArgumentException when a flag is unknown or reserved, or its value is invalid
- */
+     * Validates each setting.
+     *
+     * @throws IllegalArgumentException when a flag is unknown or reserved, or its value is invalid
+     */
     public LabSettings {
         var checked = new LinkedHashMap<String, String>();
         written.forEach(
@@ -42,9 +44,7 @@ public record LabSettings(@JsonValue Map<String, String> written) {
         return node(key) + flag(key).name();
     }
 
-    /**
- * The key's node prefix including the colon; empty if it applies to all nodes.
- */
+    /** The key's node prefix including the colon; empty if it applies to all nodes. */
     private static String node(String key) {
         return key.substring(0, key.indexOf(SEPARATOR) + 1);
     }
@@ -54,9 +54,10 @@ public record LabSettings(@JsonValue Map<String, String> written) {
     }
 
     /**
- * A copy with this flag set, or unset if the value is blank.
- * @throws IllegalArgumentException as the constructor does
- */
+     * A copy with this flag set, or unset if the value is blank.
+     *
+     * @throws IllegalArgumentException as the constructor does
+     */
     public LabSettings with(String key, String value) {
         var all = new LinkedHashMap<>(written);
         all.remove(normalize(key));
@@ -66,18 +67,14 @@ public record LabSettings(@JsonValue Map<String, String> written) {
         return new LabSettings(all);
     }
 
-    /**
- * A copy with a node's own settings from the lab file added, for that node only.
- */
+    /** A copy with a node's own settings from the lab file added, for that node only. */
     public LabSettings with(String node, LabSettings own) {
         var all = new LinkedHashMap<>(written);
         own.written.forEach((flag, value) -> all.put(node + SEPARATOR + flag, value));
         return new LabSettings(all);
     }
 
-    /**
- * The effective settings of this node: its own override the lab-wide ones.
- */
+    /** The effective settings of this node: its own override the lab-wide ones. */
     public LabSettings of(String node) {
         var all = new LinkedHashMap<>(written);
         all.keySet().removeIf(key -> key.contains(SEPARATOR));
@@ -95,9 +92,7 @@ public record LabSettings(@JsonValue Map<String, String> written) {
         return written.isEmpty();
     }
 
-    /**
- * The settings as written to this node's file: etcd's variables, in etcd's units.
- */
+    /** The settings as written to this node's file: etcd's variables, in etcd's units. */
     public Map<String, String> variables(String node) {
         var variables = new LinkedHashMap<String, String>();
         of(node).written
@@ -110,9 +105,10 @@ public record LabSettings(@JsonValue Map<String, String> written) {
     }
 
     /**
- * Checks that this node can start with its effective settings.
- * @throws IllegalArgumentException when etcd rejects the combination
- */
+     * Checks that this node can start with its effective settings.
+     *
+     * @throws IllegalArgumentException when etcd rejects the combination
+     */
     public void check(String node) {
         FlagConflicts.find(variables(node))
                 .ifPresent(
@@ -144,9 +140,7 @@ public record LabSettings(@JsonValue Map<String, String> written) {
         return flags;
     }
 
-    /**
- * The flags set here that turtled accepts but ignores.
- */
+    /** The flags set here that turtled accepts but ignores. */
     public Stream<String> ignoredByTurtled() {
         return written.keySet().stream()
                 .map(LabSettings::flag)
@@ -155,9 +149,7 @@ public record LabSettings(@JsonValue Map<String, String> written) {
                 .distinct();
     }
 
-    /**
- * In command-line form: {@code quota-backend-bytes=16M turtle2:log-level=debug}.
- */
+    /** In command-line form: {@code quota-backend-bytes=16M turtle2:log-level=debug}. */
     @Override
     public String toString() {
         return written.entrySet().stream()

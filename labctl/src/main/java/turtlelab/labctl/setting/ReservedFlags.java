@@ -4,9 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * The groups of flags that the lab sets itself, each with the reason why users cannot.
- */
+/** The groups of flags that the lab sets itself, each with the reason why users cannot. */
 enum ReservedFlags {
     ADDRESSES(
             "names, addresses and ports of nodes are set under `nodes:` and `ports:` in lab.yaml",
@@ -50,10 +48,9 @@ enum ReservedFlags {
             "peer-auto-tls",
             "peer-crl-file");
 
-    /**
- * The flag groups with which nodes discover a cluster themselves.
- */
-    private static final List<String> DISCOVERY_GROUPS = List.of("Discovery", "Joining", "Automatic");
+    /** The flag groups with which nodes discover a cluster themselves. */
+    private static final List<String> DISCOVERY_GROUPS =
+            List.of("Discovery", "Joining", "Automatic");
 
     private final String reason;
     private final List<String> flags;
@@ -63,16 +60,12 @@ enum ReservedFlags {
         this.flags = List.of(flags);
     }
 
-    /**
- * The explanation for a user who tries to set the flag.
- */
+    /** The explanation for a user who tries to set the flag. */
     String reason() {
         return reason;
     }
 
-    /**
- * The group that reserves this flag, if any.
- */
+    /** The group that reserves this flag, if any. */
     static Optional<ReservedFlags> of(EtcdFlag flag) {
         return DISCOVERY_GROUPS.stream().anyMatch(flag.group()::startsWith)
                 ? Optional.of(MEMBERS)

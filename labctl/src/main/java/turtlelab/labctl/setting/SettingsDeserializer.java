@@ -9,16 +9,15 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * A deserializer for {@code settings:} that fails at the first invalid entry.
- */
+/** A deserializer for {@code settings:} that fails at the first invalid entry. */
 final class SettingsDeserializer extends JsonDeserializer<LabSettings> {
 
     @Override
     public LabSettings deserialize(JsonParser parser, DeserializationContext context)
             throws IOException {
         if (!parser.isExpectedStartObjectToken()) {
-            throw invalid(context, "write flags with their values, such as quota-backend-bytes: 16M");
+            throw invalid(
+                    context, "write flags with their values, such as quota-backend-bytes: 16M");
         }
         var all = new LinkedHashMap<String, String>();
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
@@ -35,7 +34,8 @@ final class SettingsDeserializer extends JsonDeserializer<LabSettings> {
     }
 
     private static JsonMappingException invalid(DeserializationContext context, String what) {
-        return context.instantiationException(LabSettings.class, new IllegalArgumentException(what));
+        return context.instantiationException(
+                LabSettings.class, new IllegalArgumentException(what));
     }
 
     private static String value(JsonParser parser) throws IOException {
@@ -47,9 +47,7 @@ final class SettingsDeserializer extends JsonDeserializer<LabSettings> {
         };
     }
 
-    /**
- * The value for a file without settings.
- */
+    /** The value for a file without settings. */
     @Override
     public LabSettings getNullValue(DeserializationContext context) {
         return LabSettings.NONE;

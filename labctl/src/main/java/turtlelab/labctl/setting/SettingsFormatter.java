@@ -9,19 +9,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import turtlelab.ctl.flag.GoDuration;
+import turtlelab.common.yaml.ConfigKeys;
 import turtlelab.drivers.exec.ShellCommand;
-import turtlelab.join.yaml.ConfigKeys;
+import turtlelab.etcdctl.flag.GoDuration;
 
 /**
- * A formatter of a node's variables as command-line flags or YAML. Variables that are not etcd flags have no effect and are omitted.
+ * A formatter of a node's variables as command-line flags or YAML. Variables that are not etcd
+ * flags have no effect and are omitted.
  */
 public final class SettingsFormatter {
     private static final Set<String> TRUE = Set.of("1", "t", "T", "TRUE", "true", "True");
 
-    /**
- * With a config file, etcd 3.4 disables its gateway unless this is set.
- */
+    /** With a config file, etcd 3.4 disables its gateway unless this is set. */
     private static final String GATEWAY = "ETCD_ENABLE_GRPC_GATEWAY";
 
     private SettingsFormatter() {}
@@ -87,9 +86,7 @@ public final class SettingsFormatter {
         };
     }
 
-    /**
- * A JSON string is valid YAML.
- */
+    /** A JSON string is valid YAML. */
     private static String quoted(String text) {
         return TextNode.valueOf(text).toString();
     }

@@ -1,6 +1,4 @@
-/**
- * Node settings of a lab: etcd's flags, and the parsing of their values.
- */
+/** Node settings of a lab: etcd's flags, and the parsing of their values. */
 @NullMarked
 package turtlelab.labctl.setting;
 

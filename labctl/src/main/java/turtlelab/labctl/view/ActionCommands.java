@@ -4,21 +4,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import turtlelab.classroom.hand.LabAction;
-import turtlelab.classroom.picture.LabViewState;
-import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.classroom.action.LabAction;
+import turtlelab.classroom.state.LabViewState;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.exec.ShellCommand;
 
-/**
- * A translator from page actions to labctl command lines.
- */
+/** A translator from page actions to labctl command lines. */
 record ActionCommands(LabViewState view, Function<String, String> endpoints) {
     private static final String ADDED_LATENCY = "200ms";
 
     /**
- * The arguments after {@code labctl}.
- * @throws LabException when the action is impossible in this cluster state
- */
+     * The arguments after {@code labctl}.
+     *
+     * @throws LabException when the action is impossible in this cluster state
+     */
     List<String> of(LabAction action) {
         var params = action.words();
         return switch (action.verb()) {
@@ -53,16 +52,15 @@ record ActionCommands(LabViewState view, Function<String, String> endpoints) {
         };
     }
 
-    /**
- * The command line, quoted for a shell.
- */
+    /** The command line, quoted for a shell. */
     static String commandLine(List<String> args) {
         return "labctl " + ShellCommand.of(args).commandLine();
     }
 
     private List<String> call(String command, List<String> params) {
         var texts = params.subList(1, params.size());
-        var args = new ArrayList<>(line("ctl --endpoints", endpoints.apply(node(params, 0)), command));
+        var args =
+                new ArrayList<>(line("ctl --endpoints", endpoints.apply(node(params, 0)), command));
         if (texts.stream().anyMatch(it -> it.startsWith("-"))) {
             args.add("--");
         }
@@ -87,7 +85,8 @@ record ActionCommands(LabViewState view, Function<String, String> endpoints) {
     private String leaderUrl() {
         return endpoints.apply(
                 view.leader()
-                        .orElseThrow(() -> refusal("the cluster has no leader: bring a majority back")));
+                        .orElseThrow(
+                                () -> refusal("the cluster has no leader: bring a majority back")));
     }
 
     private static LabException refusal(String why) {

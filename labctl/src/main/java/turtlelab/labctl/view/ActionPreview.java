@@ -3,26 +3,26 @@ package turtlelab.labctl.view;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import turtlelab.classroom.action.LabAction;
 import turtlelab.classroom.event.LabEvent;
-import turtlelab.classroom.hand.LabAction;
-import turtlelab.classroom.picture.LabViewState;
-import turtlelab.join.quorum.QuorumGuard;
-import turtlelab.join.quorum.QuorumVerdict;
-import turtlelab.join.quorum.Voters;
+import turtlelab.classroom.state.LabViewState;
+import turtlelab.common.quorum.QuorumGuard;
+import turtlelab.common.quorum.QuorumVerdict;
+import turtlelab.common.quorum.Voters;
 
 /**
- * A prediction of an action's effect, from the cluster view and the quorum guard's arithmetic. It contacts no node, so it returns at once, even in slow motion.
+ * A prediction of an action's effect, from the cluster view and the quorum guard's arithmetic. It
+ * contacts no node, so it returns at once, even in slow motion.
  */
 record ActionPreview(LabViewState view) {
     private static final Set<String> PARTITION_KINDS =
             Set.of("partition", "isolate", "halves", "bridge", "ring", "flap");
-    private static final String TRANSFER = " catches up and becomes leader in a new term. Writes wait.";
+    private static final String TRANSFER =
+            " catches up and becomes leader in a new term. Writes wait.";
     private static final String RESET =
             "The lesson begins again at step 1, with a new lab. The keys of this one are lost.";
 
-    /**
- * Whether writes would continue, why, and which nodes would be unavailable.
- */
+    /** Whether writes would continue, why, and which nodes would be unavailable. */
     record Prediction(boolean safe, String sentence, List<String> without) {}
 
     Prediction of(LabAction action) {
@@ -38,7 +38,8 @@ record ActionPreview(LabViewState view) {
             case LEAD -> harmless(name + (leads(name) ? " is already the leader." : TRANSFER));
             case HEAL, HEAL_ALL -> harmless("Lagging members catch up with the leader.");
             case PUT -> requesting("The write is committed once a majority has it on disk.", name);
-            case GET -> requesting("The read returns once a majority has confirmed the leader.", name);
+            case GET ->
+                    requesting("The read returns once a majority has confirmed the leader.", name);
             case LESSON_SOLVE -> harmless("The commands that solve this step are run for you.");
             case LESSON_RESET -> new Prediction(false, RESET, List.of());
             default -> harmless("");
@@ -48,7 +49,8 @@ record ActionPreview(LabViewState view) {
     /** `labctl add` adds a learner and then promotes it. */
     private Prediction adding() {
         var learner = QuorumGuard.addLearner(voters(), learners());
-        return fromDecision(learner.allowed() ? QuorumGuard.promote(voters()) : learner, "", List.of());
+        return fromDecision(
+                learner.allowed() ? QuorumGuard.promote(voters()) : learner, "", List.of());
     }
 
     private Prediction losing(String name) {
@@ -58,7 +60,8 @@ record ActionPreview(LabViewState view) {
 
     private Prediction removing(String name) {
         if (!view.voters().contains(name)) {
-            return new Prediction(true, name + " is not a voter: the quorum is unchanged.", List.of(name));
+            return new Prediction(
+                    true, name + " is not a voter: the quorum is unchanged.", List.of(name));
         }
         var decision = QuorumGuard.remove(voters(), view.activeVoters().contains(name));
         return fromDecision(decision, election(name, decision), List.of(name));
@@ -82,9 +85,7 @@ record ActionPreview(LabViewState view) {
         return new Prediction(votes >= quorum, sentence, left.stream().toList());
     }
 
-    /**
- * The number of responding voters with a two-way link to this one, including itself.
- */
+    /** The number of responding voters with a two-way link to this one, including itself. */
     private int reachableVoters(String from, LabEvent.Link more) {
         var cuts =
                 Stream.concat(
@@ -101,9 +102,7 @@ record ActionPreview(LabViewState view) {
                         .count();
     }
 
-    /**
- * A node that is not a member may also be a new one, which joins when it starts.
- */
+    /** A node that is not a member may also be a new one, which joins when it starts. */
     private String returning(String name) {
         return view.members().isEmpty() || view.member(name).isPresent()
                 ? name + " rejoins with its data, and catches up."
@@ -136,7 +135,8 @@ record ActionPreview(LabViewState view) {
         return view.leader().filter(name::equals).isPresent();
     }
 
-    private static Prediction fromDecision(QuorumVerdict decision, String more, List<String> without) {
+    private static Prediction fromDecision(
+            QuorumVerdict decision, String more, List<String> without) {
         var advice =
                 switch (decision) {
                     case QuorumVerdict.Allowed(var _, var warning) ->
@@ -152,12 +152,8 @@ record ActionPreview(LabViewState view) {
 
     private Voters voters() {
         int unstarted =
-                (int)
-                        view.members().stream()
-                                .filter(it -> !it.learner() && !it.started())
-                                .count();
-        return new Voters(
-                view.voters().size() - unstarted, unstarted, view.activeVoters().size());
+                (int) view.members().stream().filter(it -> !it.learner() && !it.started()).count();
+        return new Voters(view.voters().size() - unstarted, unstarted, view.activeVoters().size());
     }
 
     private int learners() {

@@ -9,14 +9,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import turtlelab.classroom.hand.LabAction;
-import turtlelab.classroom.hand.ActionExecutor;
+import turtlelab.classroom.action.ActionExecutor;
+import turtlelab.classroom.action.LabAction;
 import turtlelab.classroom.journal.EventJournal;
 import turtlelab.drivers.exec.LabException;
 
-/**
- * An executor that performs each page action by running the labctl command shown for it.
- */
+/** An executor that performs each page action by running the labctl command shown for it. */
 public final class LabActionExecutor implements ActionExecutor {
     private static final int EXIT_REFUSED = 2;
     private static final int EXIT_UNMET = 7;
@@ -24,8 +22,8 @@ public final class LabActionExecutor implements ActionExecutor {
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(20);
 
     /**
- * These skip the lock: a client may wait for a clock step, and a command for a held message.
- */
+     * These skip the lock: a client may wait for a clock step, and a command for a held message.
+     */
     private static final Set<String> UNQUEUED = Set.of("ctl", "time");
 
     private final EventJournal journal;
@@ -39,24 +37,22 @@ public final class LabActionExecutor implements ActionExecutor {
         RunResult run(List<String> args);
     }
 
-    /**
- * A command's exit code and all of its output.
- */
+    /** A command's exit code and all of its output. */
     public record RunResult(int exitCode, String output) {}
 
     /**
- * Creates an executor for the lab that this journal describes.
- * @param endpoints maps a node's name to its client URL
- */
-    public LabActionExecutor(EventJournal journal, Function<String, String> endpoints, CommandRunner runner) {
+     * Creates an executor for the lab that this journal describes.
+     *
+     * @param endpoints maps a node's name to its client URL
+     */
+    public LabActionExecutor(
+            EventJournal journal, Function<String, String> endpoints, CommandRunner runner) {
         this.journal = journal;
         this.endpoints = endpoints;
         this.runner = runner;
     }
 
-    /**
- * Whether an action is in progress.
- */
+    /** Whether an action is in progress. */
     public boolean isBusy() {
         return permits.availablePermits() < MAX_CONCURRENT;
     }
@@ -65,18 +61,22 @@ public final class LabActionExecutor implements ActionExecutor {
     public Forecast preview(LabAction action) {
         var view = journal.view();
         try {
-            var command = ActionCommands.commandLine(new ActionCommands(view, endpoints).of(action));
+            var command =
+                    ActionCommands.commandLine(new ActionCommands(view, endpoints).of(action));
             var prediction = new ActionPreview(view).of(action);
-            return new Forecast(command, prediction.safe(), prediction.sentence(), prediction.without());
+            return new Forecast(
+                    command, prediction.safe(), prediction.sentence(), prediction.without());
         } catch (LabException e) {
             return new Forecast("", false, String.valueOf(e.getMessage()), List.of());
         }
     }
 
     @Override
-    public Outcome perform(LabAction action, Optional<String> confirmed) throws InterruptedException {
+    public Outcome perform(LabAction action, Optional<String> confirmed)
+            throws InterruptedException {
         if (!permits.tryAcquire()) {
-            return new Outcome("", Status.FAILED, "too many commands are running: wait for them to finish");
+            return new Outcome(
+                    "", Status.FAILED, "too many commands are running: wait for them to finish");
         }
         try {
             var args = new ActionCommands(journal.view(), endpoints).of(action);
@@ -97,7 +97,8 @@ public final class LabActionExecutor implements ActionExecutor {
         try {
             var outcome = run(args);
             // The user confirmed one specific warning; a different one needs a new confirmation.
-            return outcome.ending() == Status.REFUSED && confirmed.equals(Optional.of(outcome.said()))
+            return outcome.ending() == Status.REFUSED
+                            && confirmed.equals(Optional.of(outcome.said()))
                     ? run(Stream.concat(args.stream(), Stream.of("--force")).toList())
                     : outcome;
         } finally {
@@ -107,12 +108,11 @@ public final class LabActionExecutor implements ActionExecutor {
 
     private Outcome run(List<String> args) {
         var result = runner.run(args);
-        return new Outcome(ActionCommands.commandLine(args), status(args, result), message(args, result));
+        return new Outcome(
+                ActionCommands.commandLine(args), status(args, result), message(args, result));
     }
 
-    /**
- * The command's output, unless it is empty or repeats what the lesson on the page shows.
- */
+    /** The command's output, unless it is empty or repeats what the lesson on the page shows. */
     private static String message(List<String> args, RunResult result) {
         var output = result.output().strip();
         if (result.exitCode() == 0 && output.isEmpty() && args.contains("get")) {
@@ -125,14 +125,13 @@ public final class LabActionExecutor implements ActionExecutor {
         };
     }
 
-    /**
- * Only a fault can be forced; any other refusal counts as a failure.
- */
+    /** Only a fault can be forced; any other refusal counts as a failure. */
     private static Status status(List<String> args, RunResult result) {
         if (result.exitCode() == 0) {
             return Status.DONE;
         }
-        boolean canBeForced = args.getFirst().equals("fault") && result.output().contains("--force");
+        boolean canBeForced =
+                args.getFirst().equals("fault") && result.output().contains("--force");
         return result.exitCode() == EXIT_REFUSED && canBeForced ? Status.REFUSED : Status.FAILED;
     }
 }

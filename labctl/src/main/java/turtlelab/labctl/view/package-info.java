@@ -1,6 +1,4 @@
-/**
- * The backend of a lab's live view: what it shows, and what its buttons do.
- */
+/** The backend of a lab's live view: what it shows, and what its buttons do. */
 @NullMarked
 package turtlelab.labctl.view;
 

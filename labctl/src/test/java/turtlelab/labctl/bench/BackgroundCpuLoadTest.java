@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
-import turtlelab.join.base.Clock;
-import turtlelab.join.base.Deadline;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.Deadline;
 
 class BackgroundCpuLoadTest {
     @Test

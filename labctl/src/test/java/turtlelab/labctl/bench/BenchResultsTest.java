@@ -3,7 +3,7 @@ package turtlelab.labctl.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import turtlelab.labctl.bench.work.LoadResult;
+import turtlelab.labctl.bench.workload.LoadResult;
 import turtlelab.labctl.lab.Engine;
 
 class BenchResultsTest {

@@ -8,10 +8,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
-import turtlelab.join.tls.Tls;
-import turtlelab.labctl.bench.work.LoadResult;
-import turtlelab.labctl.bench.work.BenchTargets;
-import turtlelab.labctl.bench.work.BenchWorkload;
+import turtlelab.common.tls.Tls;
+import turtlelab.labctl.bench.workload.BenchTargets;
+import turtlelab.labctl.bench.workload.BenchWorkload;
+import turtlelab.labctl.bench.workload.LoadResult;
 
 class BenchWarmUpTest {
 

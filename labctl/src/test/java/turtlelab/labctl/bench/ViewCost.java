@@ -13,20 +13,18 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.common.base.Clock;
+import turtlelab.common.tls.Tls;
 import turtlelab.drivers.exec.LocalShell;
-import turtlelab.join.base.Clock;
-import turtlelab.join.tls.Tls;
-import turtlelab.labctl.bench.work.GrpcLoadLoop;
-import turtlelab.labctl.bench.work.BenchConnections;
-import turtlelab.labctl.bench.work.UnaryLoad;
-import turtlelab.labctl.bench.work.BenchTargets;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.labctl.bench.workload.BenchConnections;
+import turtlelab.labctl.bench.workload.BenchTargets;
+import turtlelab.labctl.bench.workload.GrpcLoadLoop;
+import turtlelab.labctl.bench.workload.UnaryLoad;
 import turtlelab.labctl.client.KeyValueClient;
 import turtlelab.labctl.client.NodeClient;
 
-/**
- * A benchmark of the event latency of {@code labctl view}, and its cost in cluster throughput.
- */
+/** A benchmark of the event latency of {@code labctl view}, and its cost in cluster throughput. */
 final class ViewCost {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration ROUND = Duration.ofSeconds(2);
@@ -46,12 +44,14 @@ final class ViewCost {
                         lines.filter(it -> it.contains("\"key\":\"late\",\"value\""))
                                 .forEach(_ -> keys.add(System.nanoTime())));
         measureLatency(urls.getFirst(), keys);
-        try (var connections = BenchConnections.open(new BenchTargets(urls, Tls.NONE), urls.size())) {
+        try (var connections =
+                BenchConnections.open(new BenchTargets(urls, Tls.NONE), urls.size())) {
             measureThroughput(args[0], connections);
         }
     }
 
-    private static void measureLatency(String url, BlockingQueue<Long> keys) throws InterruptedException {
+    private static void measureLatency(String url, BlockingQueue<Long> keys)
+            throws InterruptedException {
         var node = new KeyValueClient(new NodeClient(NodeClient.transport(), url, TIMEOUT));
         var late = new long[WRITES];
         for (int i = 0; i < WRITES; i++) {
@@ -67,10 +67,9 @@ final class ViewCost {
                 late[WRITES / 2], late[WRITES - 1]);
     }
 
-    /**
- * The view is paused in half of the rounds (on, off, off, on), so that a trend cancels out.
- */
-    private static void measureThroughput(String pid, BenchConnections connections) throws InterruptedException {
+    /** The view is paused in half of the rounds (on, off, off, on), so that a trend cancels out. */
+    private static void measureThroughput(String pid, BenchConnections connections)
+            throws InterruptedException {
         var _ = puts(connections, Duration.ofSeconds(45)); // JIT warm-up
         var sums = new double[2];
         for (int turn = 0; turn < ROUNDS; turn++) {
@@ -94,6 +93,8 @@ final class ViewCost {
     }
 
     private static void signal(String signal, String pid) {
-        var _ = new LocalShell(TIMEOUT).expect(ShellCommand.of("sh", "-c", "kill " + signal + " " + pid));
+        var _ =
+                new LocalShell(TIMEOUT)
+                        .expect(ShellCommand.of("sh", "-c", "kill " + signal + " " + pid));
     }
 }

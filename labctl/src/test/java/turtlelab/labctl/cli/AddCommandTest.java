@@ -11,13 +11,11 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.labctl.stage.LabctlRun;
-import turtlelab.labctl.stage.RecordingDriver;
-import turtlelab.labctl.stage.TestLabs;
+import turtlelab.labctl.fixture.LabctlRun;
+import turtlelab.labctl.fixture.RecordingDriver;
+import turtlelab.labctl.fixture.TestLabs;
 
-/**
- * Tests of {@code labctl add} with a new node that starts, and one that never does.
- */
+/** Tests of {@code labctl add} with a new node that starts, and one that never does. */
 class AddCommandTest {
 
     @TempDir Path folder;
@@ -55,9 +53,7 @@ class AddCommandTest {
         assertThat(labctl("add").out()).startsWith("turtle5 ");
     }
 
-    /**
- * For example, its port is in use. The cluster and the lab stay unchanged.
- */
+    /** For example, its port is in use. The cluster and the lab stay unchanged. */
     @Test
     void aLearnerThatNeverStartsIsRemovedAgain() {
         driver.dying.add("turtle2");
@@ -81,9 +77,7 @@ class AddCommandTest {
         assertThat(again.exitCode()).as(again.err()).isZero();
     }
 
-    /**
- * The node's own log is removed with it, so the error names a saved copy.
- */
+    /** The node's own log is removed with it, so the error names a saved copy. */
     @Test
     void theLogOfOneThatWasRemovedIsKeptWhereTheFailureSays() throws IOException {
         driver.dying.add("turtle2");

@@ -15,7 +15,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CommandCompatibilityTest {
     @Test
     void everyRecordedCommandAndOptionExists(@TempDir Path folder) throws IOException {
-        var labctl = new Labctl(Labctl.session(Map.of(), folder)).commandLine(LabctlCommands.neededBy());
+        var labctl =
+                new Labctl(Labctl.session(Map.of(), folder)).commandLine(LabctlCommands.neededBy());
         var golden =
                 Files.readAllLines(
                         Path.of("src/test/resources/compatibility/13f3e079-commands.txt"));

@@ -11,11 +11,9 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.drivers.local.LocalDriver;
-import turtlelab.labctl.stage.LabctlRun;
+import turtlelab.labctl.fixture.LabctlRun;
 
-/**
- * Tests that simulate a full disk with links to {@code /dev/full}.
- */
+/** Tests that simulate a full disk with links to {@code /dev/full}. */
 @EnabledOnOs(OS.LINUX)
 class FullDiskTest {
 

@@ -6,13 +6,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.HelpCommand;
-import turtlelab.labctl.cli.verb.StatusCommand;
+import turtlelab.labctl.cli.lifecycle.StatusCommand;
 
 class LabctlCommandsTest {
 
     @Test
     void aCommandLoadsNoOtherCommand() {
-        assertThat(LabctlCommands.neededBy("status", "--json")).containsExactly(StatusCommand.class);
+        assertThat(LabctlCommands.neededBy("status", "--json"))
+                .containsExactly(StatusCommand.class);
     }
 
     @Test
@@ -24,7 +25,8 @@ class LabctlCommandsTest {
     @ParameterizedTest
     @ValueSource(strings = {"help", "help statos", "help help", "help --lab x"})
     void anyOtherHelpGetsAll(String line) {
-        assertThat(LabctlCommands.neededBy(line.split(" ", -1))).hasSameSizeAs(LabctlCommands.names());
+        assertThat(LabctlCommands.neededBy(line.split(" ", -1)))
+                .hasSameSizeAs(LabctlCommands.names());
     }
 
     @ParameterizedTest

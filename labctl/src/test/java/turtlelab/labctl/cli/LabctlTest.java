@@ -15,11 +15,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.drivers.api.DriverCapability;
+import turtlelab.labctl.fixture.LabctlRun;
+import turtlelab.labctl.fixture.RecordingDriver;
+import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LabFolder;
-import turtlelab.labctl.stage.LabctlRun;
-import turtlelab.labctl.stage.RecordingDriver;
-import turtlelab.labctl.stage.TestLabs;
 
 class LabctlTest {
 
@@ -86,7 +86,8 @@ class LabctlTest {
         assertThat(labctl("status", "turtle3").exitCode()).isEqualTo(5);
         assertThat(status.out())
                 .containsPattern("turtle3 .* removed ")
-                .contains("turtle3: it is not a member of the cluster: run `labctl replace turtle3`");
+                .contains(
+                        "turtle3: it is not a member of the cluster: run `labctl replace turtle3`");
         driver.outcasts.add("turtle3");
         assertThat(labctl("up").out()).contains("healthy: turtle1, turtle2 run etcd, turtle1 ");
     }

@@ -8,13 +8,11 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.labctl.stage.LabctlRun;
-import turtlelab.labctl.stage.RecordingDriver;
-import turtlelab.labctl.stage.TestLabs;
+import turtlelab.labctl.fixture.LabctlRun;
+import turtlelab.labctl.fixture.RecordingDriver;
+import turtlelab.labctl.fixture.TestLabs;
 
-/**
- * Tests of {@code labctl replace}, and of how {@code status} suggests it.
- */
+/** Tests of {@code labctl replace}, and of how {@code status} suggests it. */
 class ReplaceCommandTest {
 
     @TempDir Path folder;

@@ -9,13 +9,11 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.labctl.stage.LabctlRun;
-import turtlelab.labctl.stage.RecordingDriver;
-import turtlelab.labctl.stage.TestLabs;
+import turtlelab.labctl.fixture.LabctlRun;
+import turtlelab.labctl.fixture.RecordingDriver;
+import turtlelab.labctl.fixture.TestLabs;
 
-/**
- * Tests that settings from {@code --set} reach the nodes and persist with the lab.
- */
+/** Tests that settings from {@code --set} reach the nodes and persist with the lab. */
 class SetOptionsTest {
 
     private static final String SMALL = "ETCD_QUOTA_BACKEND_BYTES=\"16777216\"";
@@ -133,7 +131,8 @@ class SetOptionsTest {
         assertThat(driver.running()).hasSize(1);
         assertThat(labctl("up", "5").err()).contains("created with 1 nodes");
         assertThat(labctl("up", "4").err()).contains("4 nodes: use 1, 3, 5 or 7");
-        assertThat(labctl("up", "3", "--nodes", "5").err()).contains("3 nodes or 5? Specify only one");
+        assertThat(labctl("up", "3", "--nodes", "5").err())
+                .contains("3 nodes or 5? Specify only one");
         assertThat(labctl("up", "turtle2").err()).contains("`labctl start turtle2`");
     }
 }

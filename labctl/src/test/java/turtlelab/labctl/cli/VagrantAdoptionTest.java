@@ -11,18 +11,16 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.labctl.fixture.LabctlRun;
+import turtlelab.labctl.fixture.RecordingDriver;
+import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeConf;
-import turtlelab.labctl.stage.LabctlRun;
-import turtlelab.labctl.stage.RecordingDriver;
-import turtlelab.labctl.stage.TestLabs;
 
-/**
- * Tests of which lab labctl uses in a folder where {@code vagrant up} has run.
- */
+/** Tests of which lab labctl uses in a folder where {@code vagrant up} has run. */
 class VagrantAdoptionTest {
 
     @TempDir Path folder;
@@ -79,7 +77,8 @@ class VagrantAdoptionTest {
 
     @Test
     void underVirtualBoxNodesListenOnTheNatAddressAndAreDialedOnLoopback() {
-        var live = LiveLab.on(LabFile.defaults().withDriver("vagrant").onNetwork("10.232.7"), state());
+        var live =
+                LiveLab.on(LabFile.defaults().withDriver("vagrant").onNetwork("10.232.7"), state());
         var conf =
                 NodeConf.of(
                         live.lab(),
@@ -118,6 +117,7 @@ class VagrantAdoptionTest {
     @Test
     void emulatedMachinesGetALongerElectionTimeout() {
         LabctlRun.labctl(folder, driver, Map.of("LAB_ACCELERATION", "none"), "status");
-        assertThat(state().recorded().orElseThrow().settings()).hasToString("election-timeout=5000");
+        assertThat(state().recorded().orElseThrow().settings())
+                .hasToString("election-timeout=5000");
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import turtlelab.ctl.client.V2MemberInfo;
+import turtlelab.etcdctl.client.V2MemberInfo;
 
 class NodeClientTest {
 
@@ -81,7 +81,8 @@ class NodeClientTest {
                 {"members":[{"id":"a1","name":"","peerURLs":["http://p:1"],"clientURLs":[]}]}\
                 """);
         var members = client.members().toOptional().orElseThrow();
-        assertThat(members).containsExactly(new V2MemberInfo("a1", "", List.of("http://p:1"), List.of()));
+        assertThat(members)
+                .containsExactly(new V2MemberInfo("a1", "", List.of("http://p:1"), List.of()));
         assertThat(members.getFirst().isStarted()).isFalse();
     }
 

@@ -12,9 +12,7 @@ import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.render.ProgressReporter;
 
-/**
- * Measures the claims of the two posts against real etcd.
- */
+/** Measures the claims of the two posts against real etcd. */
 @Execution(ExecutionMode.CONCURRENT)
 class EtcdComparisonTest {
 
@@ -28,7 +26,9 @@ class EtcdComparisonTest {
     @Test
     void aVoterTakesTheOnlyNodeDownAndALearnerDoesNot() throws InterruptedException {
         var hesitation = Duration.ofMillis(1200);
-        var compared = new MemberAddComparison(Engine.ETCD, "64m", hesitation, ProgressReporter.silent()).run();
+        var compared =
+                new MemberAddComparison(Engine.ETCD, "64m", hesitation, ProgressReporter.silent())
+                        .run();
         var voter = compared.ways().get(0).writeTimeline();
         var learner = compared.ways().get(1).writeTimeline();
         assertThat(voter.longestOutage()).isGreaterThan(Duration.ofMillis(300));
@@ -42,7 +42,9 @@ class EtcdComparisonTest {
     @Test
     void aStaggeredStartWaitsForTheNodeThatCompletesTheQuorum() throws InterruptedException {
         var apart = Duration.ofMillis(400);
-        var compared = new StartupComparison(Engine.ETCD, "64m", 3, apart, ProgressReporter.silent()).run();
+        var compared =
+                new StartupComparison(Engine.ETCD, "64m", 3, apart, ProgressReporter.silent())
+                        .run();
         var staggered = compared.ways().get(1).writeTimeline();
         assertThat(staggered.firstWrite()).isGreaterThanOrEqualTo(apart);
         assertThat(compared.ways().get(0).writeTimeline().marks()).hasSize(5);

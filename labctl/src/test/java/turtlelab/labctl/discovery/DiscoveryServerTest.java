@@ -14,12 +14,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.ctl.stage.EtcdProcess;
-import turtlelab.join.base.Clock;
-import turtlelab.join.base.RecordingClock;
-import turtlelab.join.base.SimpleHttp;
-import turtlelab.join.base.SimpleHttp.Reply;
-import turtlelab.join.base.SimpleHttp.Request;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.RecordingClock;
+import turtlelab.common.base.SimpleHttp;
+import turtlelab.common.base.SimpleHttp.Reply;
+import turtlelab.common.base.SimpleHttp.Request;
+import turtlelab.etcdctl.fixture.EtcdProcess;
 
 class DiscoveryServerTest {
 
@@ -40,7 +40,9 @@ class DiscoveryServerTest {
     }
 
     private static DiscoveryServer open(Clock time, Duration stale, DiscoveryServer.Faults faults) {
-        var tokens = new DiscoveryTokenStore(new DiscoveryTokenStore.Settings(Duration.ofHours(1), stale), time);
+        var tokens =
+                new DiscoveryTokenStore(
+                        new DiscoveryTokenStore.Settings(Duration.ofHours(1), stale), time);
         var address = new InetSocketAddress("127.2.30.1", 0);
         return DiscoveryServer.open(address, "", tokens, faults, time);
     }

@@ -19,22 +19,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.SRVRecord;
-import turtlelab.ctl.stage.EtcdProcess;
-import turtlelab.join.base.Clock;
-import turtlelab.join.base.Deadline;
-import turtlelab.join.cluster.GatewayCluster;
-import turtlelab.join.cluster.GatewayException;
-import turtlelab.join.srv.DnsJavaResolver;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.Deadline;
+import turtlelab.common.client.GatewayCluster;
+import turtlelab.common.client.GatewayException;
+import turtlelab.common.discovery.dns.DnsJavaResolver;
+import turtlelab.etcdctl.fixture.EtcdProcess;
 import turtlelab.labctl.cli.Labctl;
 import turtlelab.labctl.dns.provider.Rfc2136Provider;
-import turtlelab.labctl.dns.server.DnsServer;
 import turtlelab.labctl.dns.server.DnsFaults;
+import turtlelab.labctl.dns.server.DnsServer;
 import turtlelab.labctl.dns.server.DnsZone;
 import turtlelab.labctl.lab.Ports;
 
-/**
- * Tests discovery, consistency checks and publishing with real etcd and the lab's name server.
- */
+/** Tests discovery, consistency checks and publishing with real etcd and the lab's name server. */
 class DnsDiscoveryTest {
     private static final String DOMAIN = "lab.test";
     private static final List<String> V2_TIMEOUT = List.of("--timeout=20s", "--total-timeout=60s");
@@ -56,8 +54,9 @@ class DnsDiscoveryTest {
     }
 
     /**
- * Go queries port 53 of the server in /etc/resolv.conf; a private mount leaves the host's file alone.
- */
+     * Go queries port 53 of the server in /etc/resolv.conf; a private mount leaves the host's file
+     * alone.
+     */
     private void start(int number) throws IOException {
         var host = host(number);
         var resolv = folder.resolve("resolv.conf");
@@ -92,10 +91,7 @@ class DnsDiscoveryTest {
         assumeTrue(EtcdProcess.isInstalled(), "skipped: no /usr/bin/etcd (apt: etcd-server)");
         server =
                 DnsServer.open(
-                        new InetSocketAddress(address, port),
-                        zone,
-                        DnsFaults.NONE,
-                        Clock.SYSTEM);
+                        new InetSocketAddress(address, port), zone, DnsFaults.NONE, Clock.SYSTEM);
     }
 
     private DnsJavaResolver dns() {
@@ -138,9 +134,7 @@ class DnsDiscoveryTest {
         awaitHealthy();
     }
 
-    /**
- * The output of a client that knows only the domain and uses the lab's name server.
- */
+    /** The output of a client that knows only the domain and uses the lab's name server. */
     private String ctl(String... args) throws Exception {
         var all = new ArrayList<>(List.of("ctl"));
         all.addAll(List.of(args));
@@ -172,9 +166,7 @@ class DnsDiscoveryTest {
         return output;
     }
 
-    /**
- * Uses a name server other than the system's, which must also resolve the hosts' addresses.
- */
+    /** Uses a name server other than the system's, which must also resolve the hosts' addresses. */
     private String wipedThirdJoins() throws Exception {
         return labctl(
                 Map.of(),
@@ -188,9 +180,7 @@ class DnsDiscoveryTest {
                         "--data-dir=" + folder.resolve("none")));
     }
 
-    /**
- * The member may have been the leader, so an election may be needed first.
- */
+    /** The member may have been the leader, so an election may be needed first. */
     private static void remove(GatewayCluster cluster, long id) throws Exception {
         var deadline = Deadline.in(Duration.ofSeconds(60), Clock.SYSTEM);
         while (cluster.members().stream().anyMatch(it -> it.id() == id)) {
@@ -225,7 +215,8 @@ class DnsDiscoveryTest {
         assertThat(ctl("--discovery-srv=other.test", "member", "list"))
                 .contains("_etcd-client-ssl._tcp.other.test", "_etcd-client._tcp.other.test");
 
-        var cluster = new GatewayCluster(List.of(etcds.getFirst().clientUrl()), Duration.ofSeconds(5));
+        var cluster =
+                new GatewayCluster(List.of(etcds.getFirst().clientUrl()), Duration.ofSeconds(5));
         var gone = cluster.members().stream().filter(it -> it.name().equals("n3")).toList();
         etcds.removeLast().close();
         assertThat(wipedThirdJoins())

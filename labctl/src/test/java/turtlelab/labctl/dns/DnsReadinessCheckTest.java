@@ -8,16 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import turtlelab.common.base.RecordingClock;
+import turtlelab.common.discovery.dns.Dns;
+import turtlelab.common.discovery.dns.SrvTarget;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.base.RecordingClock;
-import turtlelab.join.srv.Dns;
-import turtlelab.join.srv.SrvTarget;
 import turtlelab.labctl.dns.DnsReadinessCheck.Observer;
 import turtlelab.labctl.dns.DnsReadinessCheck.Polling;
 
-/**
- * Tests waiting for DNS, with a fake clock that advances only during waits.
- */
+/** Tests waiting for DNS, with a fake clock that advances only during waits. */
 class DnsReadinessCheckTest {
     private static final Duration TTL = Duration.ofSeconds(5);
     private static final Polling TIMEOUT = new Polling(Duration.ofMinutes(10), TTL);
@@ -28,9 +26,7 @@ class DnsReadinessCheckTest {
     private final RecordingClock time = new RecordingClock();
     private final List<String> told = new ArrayList<>();
 
-    /**
- * An observer that sees the second node only after this delay.
- */
+    /** An observer that sees the second node only after this delay. */
     private Observer observer(String name, Duration late) {
         return new Observer(
                 name,

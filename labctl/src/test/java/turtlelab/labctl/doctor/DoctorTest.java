@@ -11,19 +11,20 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.labctl.fixture.RecordingDriver;
+import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.ProgramLocator;
-import turtlelab.labctl.lab.room.Diagnostic;
-import turtlelab.labctl.stage.RecordingDriver;
-import turtlelab.labctl.stage.TestLabs;
+import turtlelab.labctl.lab.preflight.Diagnostic;
 
 class DoctorTest {
 
     @TempDir Path folder;
 
     private List<Diagnostic> examine(Lab lab, ProgramLocator programLocator) {
-        return new Doctor(TestLabs.live(lab, new RecordingDriver(), folder), programLocator, Map.of())
+        return new Doctor(
+                        TestLabs.live(lab, new RecordingDriver(), folder), programLocator, Map.of())
                 .examine();
     }
 
@@ -35,7 +36,9 @@ class DoctorTest {
     void aFreshMachineHasNoProblem() {
         var findings = examine(TestLabs.threeTurtles(8), withEtcd());
         assertThat(findings).noneMatch(Diagnostic::isProblem);
-        assertThat(findings).extracting(Diagnostic::what).contains("turtle1: 127.2.8.2:2379 is free");
+        assertThat(findings)
+                .extracting(Diagnostic::what)
+                .contains("turtle1: 127.2.8.2:2379 is free");
     }
 
     @Test

@@ -11,21 +11,19 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.classroom.incident.IncidentCatalog;
 import turtlelab.classroom.incident.IncidentAttempt;
-import turtlelab.labctl.fault.FaultStore;
+import turtlelab.classroom.incident.IncidentCatalog;
 import turtlelab.labctl.fault.FaultInjector;
-import turtlelab.labctl.fault.kind.FaultSpec;
-import turtlelab.labctl.incident.plot.IncidentScenario;
+import turtlelab.labctl.fault.FaultStore;
+import turtlelab.labctl.fault.model.FaultSpec;
+import turtlelab.labctl.fixture.LabctlRun;
+import turtlelab.labctl.fixture.RecordingDriver;
+import turtlelab.labctl.fixture.TestLabs;
+import turtlelab.labctl.incident.scenario.IncidentScenario;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.render.ProgressReporter;
-import turtlelab.labctl.stage.LabctlRun;
-import turtlelab.labctl.stage.RecordingDriver;
-import turtlelab.labctl.stage.TestLabs;
 
-/**
- * Tests with nodes that respond but hold no keys, so no canary starts.
- */
+/** Tests with nodes that respond but hold no keys, so no canary starts. */
 class IncidentSessionTest {
     @TempDir Path folder;
     private final RecordingDriver driver = new RecordingDriver();
@@ -58,7 +56,10 @@ class IncidentSessionTest {
 
     @Test
     void everyIncidentHasItsOwnScenario() {
-        assertThat(IncidentCatalog.all().stream().map(it -> IncidentScenario.of(it.name()).getClass()).distinct())
+        assertThat(
+                        IncidentCatalog.all().stream()
+                                .map(it -> IncidentScenario.of(it.name()).getClass())
+                                .distinct())
                 .hasSameSizeAs(IncidentCatalog.all());
     }
 
@@ -136,7 +137,8 @@ class IncidentSessionTest {
     @Test
     void aHiddenFaultIsInNoListAndIsHealedOnlyByItsKindAndNode() throws InterruptedException {
         var lab = TestLabs.live(store().folder().recorded().orElseThrow(), driver, folder);
-        new FaultInjector(lab, ProgressReporter.silent()).addHidden(FaultSpec.parse("kill turtle2"));
+        new FaultInjector(lab, ProgressReporter.silent())
+                .addHidden(FaultSpec.parse("kill turtle2"));
         for (var line : List.of("status", "status --json", "fault list", "fault list --json")) {
             assertThat(labctl(line).out()).doesNotContain("kill");
         }

@@ -11,16 +11,14 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.LocalShell;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.labctl.fixture.LabctlRun;
+import turtlelab.labctl.fixture.RecordingDriver;
+import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.install.CommandTree.Option;
-import turtlelab.labctl.stage.LabctlRun;
-import turtlelab.labctl.stage.RecordingDriver;
-import turtlelab.labctl.stage.TestLabs;
 
-/**
- * Tests completion in a real bash; all shells use the same table.
- */
+/** Tests completion in a real bash; all shells use the same table. */
 class CompletionTest {
 
     @TempDir Path folder;
@@ -99,7 +97,8 @@ class CompletionTest {
 
     @Test
     void helpIsShortenedToAFewWords() {
-        assertThat(CommandTree.brief("Raise the lab: create, start. More.")).isEqualTo("Raise the lab");
+        assertThat(CommandTree.brief("Raise the lab: create, start. More."))
+                .isEqualTo("Raise the lab");
         assertThat(CommandTree.brief("After 3.5 s (default: 60).")).isEqualTo("After 3.5 s");
         assertThat(CommandTree.brief()).isEmpty();
     }

@@ -16,7 +16,8 @@ import turtlelab.drivers.exec.LabException;
 
 class LabctlInstallerTest {
 
-    private static final CommandTree LABCTL = new CommandTree(List.of(), "", List.of(), List.of(), false);
+    private static final CommandTree LABCTL =
+            new CommandTree(List.of(), "", List.of(), List.of(), false);
 
     @TempDir Path folder;
     private Path launcher;
@@ -70,7 +71,8 @@ class LabctlInstallerTest {
         var installer = new LabctlInstaller(installPaths, launcher);
         assertThatThrownBy(() -> installer.install(LABCTL))
                 .isInstanceOf(LabException.class)
-                .hasMessageStartingWith(others + " was not installed by labctl, and is left unchanged: move");
+                .hasMessageStartingWith(
+                        others + " was not installed by labctl, and is left unchanged: move");
         assertThat(files()).containsExactly(others);
         assertThat(installer.uninstall()).isEmpty();
         assertThat(others).hasContent("mine");
@@ -108,13 +110,24 @@ class LabctlInstallerTest {
     @Test
     void aDirectoryMissingFromThePathGetsASetupHint() {
         var bin = installPaths.programs();
-        assertThat(new ShellSetupHints(installPaths, Map.of("SHELL", "/bin/sh", "PATH", "/bin")).lines())
+        assertThat(
+                        new ShellSetupHints(
+                                        installPaths, Map.of("SHELL", "/bin/sh", "PATH", "/bin"))
+                                .lines())
                 .containsExactly(
                         bin + " is not on the PATH yet. Type this, and put it into ~/.profile:",
                         "  export PATH=\"" + bin + ":$PATH\"");
-        assertThat(new ShellSetupHints(installPaths, Map.of("SHELL", "/bin/sh", "PATH", "/bin:" + bin)).lines())
+        assertThat(
+                        new ShellSetupHints(
+                                        installPaths,
+                                        Map.of("SHELL", "/bin/sh", "PATH", "/bin:" + bin))
+                                .lines())
                 .isEmpty();
-        assertThat(new ShellSetupHints(installPaths, Map.of("SHELL", "/usr/bin/zsh", "PATH", "" + bin)).lines())
+        assertThat(
+                        new ShellSetupHints(
+                                        installPaths,
+                                        Map.of("SHELL", "/usr/bin/zsh", "PATH", "" + bin))
+                                .lines())
                 .last()
                 .isEqualTo("  fpath=(" + installPaths.zsh() + " $fpath)");
     }

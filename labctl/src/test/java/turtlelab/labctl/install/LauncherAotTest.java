@@ -12,12 +12,13 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.LocalShell;
+import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.ShellOutput;
 
 /**
- * Tests when a checkout's launcher fills the AOT cache. Java is replaced by a script that prints its arguments.
+ * Tests when a checkout's launcher fills the AOT cache. Java is replaced by a script that prints
+ * its arguments.
  */
 class LauncherAotTest {
 

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.LocalShell;
+import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.ShellOutput;
 
 /** The scripts that start labctl in a checkout. */
@@ -25,7 +25,8 @@ class LauncherTest {
     private static ShellOutput run(Map<String, String> environment, String script, String... args) {
         var command = new ArrayList<>(List.of(SCRIPTS.resolve(script).toString()));
         command.addAll(List.of(args));
-        return new LocalShell(Duration.ofSeconds(20)).run(ShellCommand.of(command).with(environment));
+        return new LocalShell(Duration.ofSeconds(20))
+                .run(ShellCommand.of(command).with(environment));
     }
 
     private String called(String path, Path program) {

@@ -12,13 +12,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import turtlelab.ctl.stage.EtcdProcess;
-import turtlelab.join.base.InParallel;
-import turtlelab.join.base.ThoroughMode;
-import turtlelab.labctl.cli.open.ExitCodes;
+import turtlelab.common.base.InParallel;
+import turtlelab.common.base.ThoroughMode;
+import turtlelab.etcdctl.fixture.EtcdProcess;
+import turtlelab.labctl.cli.support.ExitCodes;
 
 /**
- * The seventeen cases of elastic-etcd's end-to-end tests, on real etcd: each strategy bootstraps a cluster, restarts a node with and without rejoining, restores a wiped node, and grows.
+ * The seventeen cases of elastic-etcd's end-to-end tests, on real etcd: each strategy bootstraps a
+ * cluster, restarts a node with and without rejoining, restores a wiped node, and grows.
  */
 class ElasticJoinTest {
     private static final String LEARNED = "--wait=30s";
@@ -52,7 +53,9 @@ class ElasticJoinTest {
             assertThat(refused.exitCode()).isEqualTo(1);
             assertThat(refused.out()).isEmpty();
             assertThat(refused.err())
-                    .contains("cluster join failed: no member entry is prepared for http://127.2.40.4:2380")
+                    .contains(
+                            "cluster join failed: no member entry is prepared for"
+                                    + " http://127.2.40.4:2380")
                     .contains("etcdctl member add n4 --peer-urls=http://127.2.40.4:2380");
             fixture.add(4);
             fixture.joinAndStart(4, "dumb", "--cluster-size=5");
@@ -70,9 +73,7 @@ class ElasticJoinTest {
         }
     }
 
-    /**
- * The second node is refused, and joins once the first has started.
- */
+    /** The second node is refused, and joins once the first has started. */
     private static void growByTwoAtOnce(EtcdJoinFixture fixture) throws Exception {
         var both =
                 InParallel.map(
@@ -99,7 +100,8 @@ class ElasticJoinTest {
     @Execution(CONCURRENT)
     @ValueSource(strings = {"replace", "prune"})
     void theOthersAlsoBringAWipedNodeBack(String strategy) throws Exception {
-        if (strategy.equals("prune")) ThoroughMode.only("with one dead member it does as replace does");
+        if (strategy.equals("prune"))
+            ThoroughMode.only("with one dead member it does as replace does");
         var net = strategy.equals("replace") ? 42 : 43;
         try (var fixture = new EtcdJoinFixture(folder, net, 3)) {
             bootstrapAndRestart(fixture, strategy);
@@ -125,9 +127,7 @@ class ElasticJoinTest {
         fixture.awaitVoters(4);
     }
 
-    /**
- * Rejoining with data only waits for the promotion.
- */
+    /** Rejoining with data only waits for the promotion. */
     private static void promoted(EtcdJoinFixture fixture, int number, String strategy) {
         var again = fixture.join(number, strategy, LEARNED, "--explain");
         assertThat(again.exitCode()).as(again.err()).isZero();

@@ -12,20 +12,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
-import turtlelab.ctl.stage.EtcdProcess;
-import turtlelab.join.base.Clock;
-import turtlelab.join.base.Deadline;
-import turtlelab.join.base.SimpleHttp;
-import turtlelab.join.cluster.GatewayCluster;
-import turtlelab.join.cluster.GatewayException;
-import turtlelab.join.cluster.RemoteMember;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.Deadline;
+import turtlelab.common.base.SimpleHttp;
+import turtlelab.common.client.GatewayCluster;
+import turtlelab.common.client.GatewayException;
+import turtlelab.common.client.RemoteMember;
+import turtlelab.etcdctl.fixture.EtcdProcess;
 import turtlelab.labctl.discovery.DiscoveryServer;
 import turtlelab.labctl.discovery.DiscoveryTokenStore;
-import turtlelab.labctl.stage.LabctlRun;
-import turtlelab.labctl.stage.RecordingDriver;
+import turtlelab.labctl.fixture.LabctlRun;
+import turtlelab.labctl.fixture.RecordingDriver;
 
 /**
- * A fixture of real etcd nodes configured only by the output of {@code labctl join}, and their discovery service.
+ * A fixture of real etcd nodes configured only by the output of {@code labctl join}, and their
+ * discovery service.
  */
 final class EtcdJoinFixture implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -48,7 +49,11 @@ final class EtcdJoinFixture implements AutoCloseable {
                         new DiscoveryTokenStore(settings, Clock.SYSTEM),
                         DiscoveryServer.Faults.NONE,
                         Clock.SYSTEM);
-        url = SimpleHttp.send(SimpleHttp.Request.get(service.url() + "/new?size=" + size), TIMEOUT).body();
+        url =
+                SimpleHttp.send(
+                                SimpleHttp.Request.get(service.url() + "/new?size=" + size),
+                                TIMEOUT)
+                        .body();
     }
 
     String host(int number) {
@@ -152,9 +157,7 @@ final class EtcdJoinFixture implements AutoCloseable {
         }
     }
 
-    /**
- * Bootstraps a cluster of three, each node from a different output format.
- */
+    /** Bootstraps a cluster of three, each node from a different output format. */
     void bootstrap(String strategy) throws InterruptedException {
         assertThat(joinAndStart(1, strategy)).contains("-initial-cluster-state=new");
         startFromEnv(2, printed(2, strategy, "env"));
@@ -201,9 +204,7 @@ final class EtcdJoinFixture implements AutoCloseable {
         }
     }
 
-    /**
- * Waits until this many members have started and all are voters.
- */
+    /** Waits until this many members have started and all are voters. */
     void awaitVoters(int count) throws Exception {
         var last = new AtomicReference<List<RemoteMember>>(List.of());
         boolean reached =

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the four output formats of {@code labctl join}: fixed order, no empty values.
- */
+/** Tests the four output formats of {@code labctl join}: fixed order, no empty values. */
 class JoinOutputFormatTest {
     private static final JoinSettings SETTINGS =
             JoinSettings.of(

@@ -62,7 +62,8 @@ class LabFileTest {
 
     @Test
     void aFileMayBeAsShortAsANumberOfNodes() {
-        assertThat(LabFile.parse("lab.yaml", "nodes: 5")).isEqualTo(LabFile.defaults().withNodes(5));
+        assertThat(LabFile.parse("lab.yaml", "nodes: 5"))
+                .isEqualTo(LabFile.defaults().withNodes(5));
         assertThat(LabFile.parse("lab.yaml", "nodes: [athens, berlin]").nodes())
                 .containsExactly(
                         new NodeSpec("athens", "127.0.0.2", "10.0.0.2"),
@@ -95,7 +96,8 @@ class LabFileTest {
     @ValueSource(strings = {"nodes: many", "nodes: a, b, c", "nodes: 0", "nodes: 300"})
     void anInvalidNodeCountListsTheValidOnes(String text) {
         assertThatThrownBy(() -> LabFile.parse("lab.yaml", text))
-                .hasMessageStartingWith("lab.yaml:1: nodes: '" + text.substring(7) + "' is not valid")
+                .hasMessageStartingWith(
+                        "lab.yaml:1: nodes: '" + text.substring(7) + "' is not valid")
                 .hasMessageContaining("[a, b, c]");
     }
 

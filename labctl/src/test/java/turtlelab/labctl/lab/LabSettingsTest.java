@@ -84,9 +84,7 @@ class LabSettingsTest {
         assertThat(raised).isEqualTo(lab);
     }
 
-    /**
- * The record as labctl wrote it before settings existed.
- */
+    /** The record as labctl wrote it before settings existed. */
     @Test
     void aLabRecordedWithoutSettingsStillLoads() throws IOException {
         Files.writeString(

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.labctl.stage.TestLabs;
+import turtlelab.labctl.fixture.TestLabs;
 
 class LabTest {
 

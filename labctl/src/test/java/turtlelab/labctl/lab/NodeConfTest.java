@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import turtlelab.drivers.Drivers;
-import turtlelab.labctl.stage.RecordingDriver;
-import turtlelab.labctl.stage.TestLabs;
+import turtlelab.labctl.fixture.RecordingDriver;
+import turtlelab.labctl.fixture.TestLabs;
 
 class NodeConfTest {
 
@@ -41,7 +41,11 @@ class NodeConfTest {
         var own = LabFile.read(ProgramLocator.home().orElseThrow().resolve(LabFile.NAME));
         var machines = Drivers.open("vagrant", Path.of("target"));
         var rendered =
-                NodeConf.of(own, machines, own.node("turtle1"), BootstrapConfig.newCluster(own, machines))
+                NodeConf.of(
+                                own,
+                                machines,
+                                own.node("turtle1"),
+                                BootstrapConfig.newCluster(own, machines))
                         .render();
         assertThat(rendered)
                 .isEqualTo(
@@ -62,7 +66,8 @@ class NodeConfTest {
     @Test
     void aJoiningNodeNamesTheClusterItWasGiven() {
         var joining =
-                NodeConf.of(lab, driver, lab.node("turtle2"), BootstrapConfig.joining("a=http://b:1"));
+                NodeConf.of(
+                        lab, driver, lab.node("turtle2"), BootstrapConfig.joining("a=http://b:1"));
         assertThat(joining.settings())
                 .containsEntry("ETCD_INITIAL_CLUSTER", "a=http://b:1")
                 .containsEntry("ETCD_INITIAL_CLUSTER_STATE", "existing");
@@ -75,9 +80,7 @@ class NodeConfTest {
                 .containsEntry("ETCD_NAME", "turtle1");
     }
 
-    /**
- * For example in the name of a user's directory.
- */
+    /** For example in the name of a user's directory. */
     @Test
     void valuesMayContainShellMetacharacters() {
         var odd = new NodeConf(Map.of("ETCD_DATA_DIR", "/home/u/5 $ \"a\\b\"/`x`"));
@@ -89,7 +92,8 @@ class NodeConfTest {
     @Test
     void changingLabSettingsKeepsLinesAddedByHand() {
         var own = NodeConf.parse(conf.render() + "ETCD_MAX_TXN_OPS=7\nETCD_LOG_LEVEL=warn\n");
-        var tuned = own.reconfigured(Map.of("ETCD_LOG_LEVEL", "warn"), Map.of("ETCD_METRICS", "basic"));
+        var tuned =
+                own.reconfigured(Map.of("ETCD_LOG_LEVEL", "warn"), Map.of("ETCD_METRICS", "basic"));
         assertThat(tuned.settings())
                 .containsEntry("ETCD_MAX_TXN_OPS", "7")
                 .containsEntry("ETCD_METRICS", "basic")

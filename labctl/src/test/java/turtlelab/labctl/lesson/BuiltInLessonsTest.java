@@ -17,10 +17,14 @@ class BuiltInLessonsTest {
     @Test
     void theFifteenLessonsAreBuiltInAndEachHasWhatANewcomerNeeds() {
         var lessonCatalog = BuiltInLessons.fromClassPath();
-        assertThat(lessonCatalog.names()).hasSize(15).startsWith("first-cluster").endsWith("at-three");
+        assertThat(lessonCatalog.names())
+                .hasSize(15)
+                .startsWith("first-cluster")
+                .endsWith("at-three");
         for (var rawLesson : lessonCatalog.sources()) {
             var lesson = rawLesson.parse();
-            var earlier = lessonCatalog.names().subList(0, lessonCatalog.names().indexOf(lesson.name()));
+            var earlier =
+                    lessonCatalog.names().subList(0, lessonCatalog.names().indexOf(lesson.name()));
             assertThat(lesson.after().stream().toList()).as(lesson.name()).isSubsetOf(earlier);
             assertThat(lesson.minutes()).isBetween(5, 15);
             assertThat(lesson.steps())

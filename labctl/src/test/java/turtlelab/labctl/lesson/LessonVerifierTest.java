@@ -11,18 +11,18 @@ import org.junit.jupiter.api.Test;
 import turtlelab.classroom.lesson.Lesson;
 
 class LessonVerifierTest {
-    private final Lesson lesson = BuiltInLessons.fromClassPath().find("locks").orElseThrow().parse();
+    private final Lesson lesson =
+            BuiltInLessons.fromClassPath().find("locks").orElseThrow().parse();
     private final List<String> verbs = new ArrayList<>();
 
-    /**
- * Verifies a lesson whose checks exit with these codes, in order.
- */
+    /** Verifies a lesson whose checks exit with these codes, in order. */
     private Optional<String> findDefect(Integer... checks) {
         var codes = new ArrayDeque<>(List.of(checks));
         Function<List<String>, LessonHost.CommandResult> labctl =
                 words -> {
                     verbs.add(words.get(1));
-                    return new LessonHost.CommandResult(words.contains("check") ? codes.remove() : 0, "{}");
+                    return new LessonHost.CommandResult(
+                            words.contains("check") ? codes.remove() : 0, "{}");
                 };
         return new LessonVerifier(labctl, _ -> {}, _ -> {}).findDefect(lesson, List.of("locks"));
     }

@@ -53,7 +53,9 @@ class ProgramNameTest {
 
     @Test
     void rawBytesAreNotChanged() {
-        ProgramName.of("x/labctl", COMMANDS).wrap(plain).writeBytes("a `labctl up`".getBytes(UTF_8));
+        ProgramName.of("x/labctl", COMMANDS)
+                .wrap(plain)
+                .writeBytes("a `labctl up`".getBytes(UTF_8));
         assertThat(bytes.toString(UTF_8)).isEqualTo("a `labctl up`");
     }
 
@@ -64,7 +66,8 @@ class ProgramNameTest {
 
     @Test
     void aWriterPassesOnWholeStrings() {
-        PrintStreamWriter.on(ProgramName.of("x/labctl", COMMANDS).wrap(plain)).println("see `labctl help up`");
+        PrintStreamWriter.on(ProgramName.of("x/labctl", COMMANDS).wrap(plain))
+                .println("see `labctl help up`");
         assertThat(bytes.toString(UTF_8)).isEqualTo("see `x/labctl help up`\n");
     }
 }

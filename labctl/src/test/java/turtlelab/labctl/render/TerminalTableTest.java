@@ -26,7 +26,8 @@ class TerminalTableTest {
 
     @Test
     void coloursApplyToWholeWordsOnly() {
-        var meaning = Map.of("healthy", AnsiColours.Colour.GREEN, "unhealthy", AnsiColours.Colour.YELLOW);
+        var meaning =
+                Map.of("healthy", AnsiColours.Colour.GREEN, "unhealthy", AnsiColours.Colour.YELLOW);
         assertThat(AnsiColours.paint(table.lines(80), meaning))
                 .containsExactly(
                         "NAME     HEALTH",

@@ -10,20 +10,16 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import turtlelab.drivers.api.HostTools;
-import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.LocalShell;
+import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.ShellOutput;
 
-/**
- * Tests that real etcd knows every flag that a lab may set, and accepts our converted values.
- */
+/** Tests that real etcd knows every flag that a lab may set, and accepts our converted values. */
 class EtcdFlagsTest {
 
     private static final Pattern FLAG = Pattern.compile("(?m)^  --([a-z0-9-]+) ");
 
-    /**
- * Sample values of each type as users write them, chosen to fit many flags.
- */
+    /** Sample values of each type as users write them, chosen to fit many flags. */
     private static final List<String> WRITTEN =
             List.of("2s", "16M", "true", "7", "http://[::1]:1", "info", "periodic", "basic", "zap");
 

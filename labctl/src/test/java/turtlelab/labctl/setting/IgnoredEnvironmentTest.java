@@ -54,7 +54,10 @@ class IgnoredEnvironmentTest {
     @Test
     void aSettingAlreadyInEffectGetsNoWarning() {
         var environment = Map.of("ETCD_LOG_LEVEL", "debug");
-        assertThat(IgnoredEnvironment.warnings(environment, LabSettings.NONE.with("log-level", "info"))).isEmpty();
+        assertThat(
+                        IgnoredEnvironment.warnings(
+                                environment, LabSettings.NONE.with("log-level", "info")))
+                .isEmpty();
     }
 
     private static String warnings(Map<String, String> environment) {

@@ -119,7 +119,8 @@ class LabSettingsTest {
 
     @Test
     void withoutAValueItIsTheDefaultAgain() {
-        var settings = LabSettings.NONE.with("quota-backend-bytes", "16M").with("log-level", "warn");
+        var settings =
+                LabSettings.NONE.with("quota-backend-bytes", "16M").with("log-level", "warn");
         assertThat(settings).hasToString("quota-backend-bytes=16M log-level=warn");
         assertThat(settings.with("ETCD_QUOTA_BACKEND_BYTES", "")).hasToString("log-level=warn");
     }

@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import turtlelab.classroom.action.ActionExecutor;
+import turtlelab.classroom.action.ActionExecutor.Status;
+import turtlelab.classroom.action.LabAction;
+import turtlelab.classroom.action.LabAction.Type;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.LabEvent.Health;
 import turtlelab.classroom.event.LabEvent.RaftRole;
-import turtlelab.classroom.hand.LabAction;
-import turtlelab.classroom.hand.LabAction.Type;
-import turtlelab.classroom.hand.ActionExecutor;
-import turtlelab.classroom.hand.ActionExecutor.Status;
 import turtlelab.classroom.journal.EventJournal;
-import turtlelab.join.base.RecordingClock;
+import turtlelab.common.base.RecordingClock;
 
 class LabActionExecutorTest {
     private static final String GUARD = "labctl: it takes the quorum. Say --force if you mean it.";
@@ -25,7 +25,8 @@ class LabActionExecutorTest {
     private final EventJournal journal =
             new EventJournal(InstantSource.system(), new RecordingClock(), Duration.ZERO, _ -> {});
     private final List<String> ran = new ArrayList<>();
-    private final LabActionExecutor executor = new LabActionExecutor(journal, name -> "http://" + name, this::run);
+    private final LabActionExecutor executor =
+            new LabActionExecutor(journal, name -> "http://" + name, this::run);
 
     private LabActionExecutor.RunResult run(List<String> args) {
         ran.add(String.join(" ", args));
@@ -45,7 +46,8 @@ class LabActionExecutorTest {
                                 .toList()));
         for (var name : names) {
             var raftRole = name.equals("t1") ? RaftRole.LEADER : RaftRole.FOLLOWER;
-            journal.publish(new LabEvent.Role(name, raftRole, 2, Optional.of("t1"), Optional.empty()));
+            journal.publish(
+                    new LabEvent.Role(name, raftRole, 2, Optional.of("t1"), Optional.empty()));
             journal.publish(new LabEvent.Node(name, Health.HEALTHY, ""));
         }
     }
@@ -83,9 +85,11 @@ class LabActionExecutorTest {
 
     @Test
     void aRemovedTurtleIsNotPromisedToComeBack() {
-        journal.publish(new LabEvent.Members(List.of(new LabEvent.Member("at1", "t1", false, true))));
+        journal.publish(
+                new LabEvent.Members(List.of(new LabEvent.Member("at1", "t1", false, true))));
 
-        assertThat(whatIf(Type.START, "t2").sentence()).contains("not a member", "labctl replace t2");
+        assertThat(whatIf(Type.START, "t2").sentence())
+                .contains("not a member", "labctl replace t2");
         assertThat(whatIf(Type.START, "t1").sentence()).contains("rejoins");
     }
 
@@ -113,7 +117,10 @@ class LabActionExecutorTest {
 
     private String message(int exitCode, String printed, Type type, String... args)
             throws InterruptedException {
-        return new LabActionExecutor(journal, name -> name, _ -> new LabActionExecutor.RunResult(exitCode, printed))
+        return new LabActionExecutor(
+                        journal,
+                        name -> name,
+                        _ -> new LabActionExecutor.RunResult(exitCode, printed))
                 .perform(new LabAction(type, List.of(args)), Optional.empty())
                 .said();
     }
@@ -126,7 +133,8 @@ class LabActionExecutorTest {
 
     @Test
     void aNameThatIsNoNodeRunsNothing() throws InterruptedException {
-        var outcome = executor.perform(new LabAction(Type.ISOLATE, List.of("all")), Optional.empty());
+        var outcome =
+                executor.perform(new LabAction(Type.ISOLATE, List.of("all")), Optional.empty());
 
         assertThat(outcome.said()).isEqualTo("the lab has no node all");
         assertThat(ran).isEmpty();
@@ -137,7 +145,9 @@ class LabActionExecutorTest {
         var labAction = new LabAction(Type.ISOLATE, List.of("t2"));
 
         assertThat(executor.perform(labAction, Optional.of("yes")))
-                .isEqualTo(new ActionExecutor.Outcome("labctl fault add isolate t2", Status.REFUSED, GUARD));
+                .isEqualTo(
+                        new ActionExecutor.Outcome(
+                                "labctl fault add isolate t2", Status.REFUSED, GUARD));
         assertThat(ran).noneMatch(it -> it.contains("--force"));
         assertThat(executor.perform(labAction, Optional.of(GUARD)).ending()).isEqualTo(Status.DONE);
         assertThat(ran).endsWith("fault add isolate t2 --force");

@@ -9,22 +9,26 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.slf4j.LoggerFactory;
-import turtlelab.node.app.practice.TrainingClient;
-import turtlelab.node.app.practice.TrainingClient.Scope;
-import turtlelab.node.app.practice.TlsTraining;
-import turtlelab.node.app.supervisor.SystemdNotifier;
+import turtlelab.node.app.aot.TlsTraining;
+import turtlelab.node.app.aot.TrainingClient;
+import turtlelab.node.app.aot.TrainingClient.Scope;
+import turtlelab.node.app.systemd.SystemdNotifier;
 
 /**
- * The training run that starts three nodes for a few seconds in a temporary folder and sends requests over each protocol. The classes it loads go into the AOT cache that the launcher passes to every later start. Only speed depends on it. <p>Startup opens none of the program's jars as long as all its classes are in the cache, so the run covers the whole startup, from argument parsing on.
+ * The training run that starts three nodes for a few seconds in a temporary folder and sends
+ * requests over each protocol. The classes it loads go into the AOT cache that the launcher passes
+ * to every later start. Only speed depends on it.
+ *
+ * <p>Startup opens none of the program's jars as long as all its classes are in the cache, so the
+ * run covers the whole startup, from argument parsing on.
  */
 public final class AotTraining {
     private AotTraining() {}
 
-    /**
- * Exits the JVM, with status 0 if the training succeeded and 1 if not.
- */
+    /** Exits the JVM, with status 0 if the training succeeded and 1 if not. */
     public static void main(String[] args) {
-        int exit = 1; // The daemon would run until signalled, and the caller is waiting for this process to exit.
+        int exit = 1; // The daemon would run until signalled, and the caller is waiting for this
+        // process to exit.
         try {
             train();
             exit = 0;
@@ -54,9 +58,7 @@ public final class AotTraining {
         }
     }
 
-    /**
- * Runs the whole program as a single node, and notifies a nonexistent systemd socket.
- */
+    /** Runs the whole program as a single node, and notifies a nonexistent systemd socket. */
     private static void trainDaemon(Path folder, List<InetSocketAddress> ports) throws Exception {
         var client = "http://localhost:" + ports.getFirst().getPort(); // a name, to be looked up
         var peer = "http://127.0.0.1:" + ports.getLast().getPort();
@@ -78,7 +80,8 @@ public final class AotTraining {
         Thread.ofPlatform().daemon().name("daemon").start(() -> Main.run(flags));
         TrainingClient.call(Scope.HEALTH, List.of(client));
         tls.sendRequests();
-        SystemdNotifier.from(Map.of("NOTIFY_SOCKET", folder.resolve("nobody").toString())).ready("");
+        SystemdNotifier.from(Map.of("NOTIFY_SOCKET", folder.resolve("nobody").toString()))
+                .ready("");
     }
 
     private static void remove(Path folder) throws IOException {

@@ -7,9 +7,7 @@ import turtlelab.node.app.flags.ConfigException;
 import turtlelab.node.app.flags.FlagSettings;
 import turtlelab.node.base.HttpUrl;
 
-/**
- * A validator with etcd's checks for conflicting flags, in its order and wording, then our own.
- */
+/** A validator with etcd's checks for conflicting flags, in its order and wording, then our own. */
 final class ConfigValidator {
     private static final int MAX_ELECTION_MILLIS = 50_000;
     private static final Set<String> LEVELS =
@@ -102,7 +100,8 @@ final class ConfigValidator {
     }
 
     private static void clientUrlsAdvertised(FlagSettings settings) throws ConfigException {
-        // An etcd config file may omit it, but with a wildcard listener the default would be a guess.
+        // An etcd config file may omit it, but with a wildcard listener the default would be a
+        // guess.
         boolean hasDefault =
                 settings.isFromConfigFile()
                         && settings.urls("listen-client-urls").urls().stream()
@@ -145,9 +144,7 @@ final class ConfigValidator {
         }
     }
 
-    /**
- * etcd guesses one of the machine's addresses here; an error is better than a wrong guess.
- */
+    /** etcd guesses one of the machine's addresses here; an error is better than a wrong guess. */
     private static void peerUrlsAdvertised(FlagSettings settings) throws ConfigException {
         var wild = settings.urls("listen-peer-urls").urls().stream().filter(HttpUrl::wildcard);
         var url = wild.findFirst();
@@ -160,9 +157,7 @@ final class ConfigValidator {
         }
     }
 
-    /**
- * With a wildcard listener and no advertised URL, clients cannot find this member.
- */
+    /** With a wildcard listener and no advertised URL, clients cannot find this member. */
     private static void wildcardClientAdvertised(FlagSettings settings) throws ConfigException {
         var wild = settings.urls("listen-client-urls").urls().stream().filter(HttpUrl::wildcard);
         var url = wild.findFirst();

@@ -1,12 +1,10 @@
 package turtlelab.node.app;
 
-import turtlelab.node.consensus.log.WalMetrics;
-import turtlelab.node.http.figures.MetricsEndpoint;
+import turtlelab.node.consensus.wal.WalMetrics;
+import turtlelab.node.http.metrics.MetricsEndpoint;
 import turtlelab.node.replica.LocalReplica;
 
-/**
- * The node's internal metrics: disk activity and slow operations.
- */
+/** The node's internal metrics: disk activity and slow operations. */
 record DiskMetrics(LocalReplica replica, WalMetrics log, long quotaBytes) {
     void addTo(MetricsEndpoint endpoint) {
         log(endpoint);
@@ -59,8 +57,8 @@ record DiskMetrics(LocalReplica replica, WalMetrics log, long quotaBytes) {
     }
 
     /**
- * Of etcd's two snapshot files, the one without keys is represented by the state file's syncs.
- */
+     * Of etcd's two snapshot files, the one without keys is represented by the state file's syncs.
+     */
     private void snapshots(MetricsEndpoint endpoint) {
         var snapshots = replica.metrics().applying().snapshots();
         endpoint.histogram(

@@ -12,17 +12,15 @@ import turtlelab.node.discovery.BootstrapDecision;
 import turtlelab.node.discovery.BootstrapFlags;
 import turtlelab.node.discovery.DataDir;
 import turtlelab.node.discovery.DiscoveryMethod;
+import turtlelab.node.discovery.ElasticDiscovery;
 import turtlelab.node.discovery.InitialMembers;
 import turtlelab.node.discovery.NodeIdentity;
 import turtlelab.node.discovery.RemoteCluster;
+import turtlelab.node.discovery.ServiceDiscovery;
+import turtlelab.node.discovery.SrvDiscovery;
 import turtlelab.node.discovery.UrlComparison;
-import turtlelab.node.discovery.elastic.ElasticDiscovery;
-import turtlelab.node.discovery.srv.SrvDiscovery;
-import turtlelab.node.discovery.url.ServiceDiscovery;
 
-/**
- * A resolver that determines this node's identity and persists it before anything else.
- */
+/** A resolver that determines this node's identity and persists it before anything else. */
 final class IdentityResolver {
     private static final Logger LOG = LoggerFactory.getLogger(IdentityResolver.class);
 
@@ -49,7 +47,8 @@ final class IdentityResolver {
                                 + " --initial-advertise-peer-urls are ignored)");
                 yield identity;
             }
-            case BootstrapDecision.NewCluster(var identity) -> persist(data, identity, "bootstrapping");
+            case BootstrapDecision.NewCluster(var identity) ->
+                    persist(data, identity, "bootstrapping");
             case BootstrapDecision.Join(var identity) -> persist(data, identity, "joining");
             case BootstrapDecision.Refused(var reason) -> throw new NodeStartException(reason);
         };
@@ -65,9 +64,7 @@ final class IdentityResolver {
         }
     }
 
-    /**
- * The bootstrap flags, completed with the results of discovery.
- */
+    /** The bootstrap flags, completed with the results of discovery. */
     private static BootstrapFlags resolveFlags(NodeConfig config, Optional<NodeIdentity> stored)
             throws NodeStartException, InterruptedException {
         return switch (config.discovery()) {
@@ -85,7 +82,8 @@ final class IdentityResolver {
             case ElasticDiscovery.Result.Start(var flags) -> flags;
             case ElasticDiscovery.Result.NewCluster _ ->
                     stored.isPresent() ? config.bootstrap() : discover(elastic.source(), config);
-            case ElasticDiscovery.Result.Refused(var reason) -> throw new NodeStartException(reason);
+            case ElasticDiscovery.Result.Refused(var reason) ->
+                    throw new NodeStartException(reason);
         };
     }
 
@@ -116,7 +114,9 @@ final class IdentityResolver {
 
     private static void logIgnoredDiscovery(NodeConfig config) {
         switch (config.discovery()) {
-            case DiscoveryMethod.StaticList _, DiscoveryMethod.Seeds _, DiscoveryMethod.Elastic _ -> {}
+            case DiscoveryMethod.StaticList _,
+                    DiscoveryMethod.Seeds _,
+                    DiscoveryMethod.Elastic _ -> {}
             case DiscoveryMethod.ServiceUrl _, DiscoveryMethod.V3Keys _ ->
                     LOG.warn(
                             "discovery token ignored since a cluster has already been initialized."
@@ -129,7 +129,8 @@ final class IdentityResolver {
         }
     }
 
-    private static NodeIdentity persist(DataDir data, NodeIdentity identity, String how) throws IOException {
+    private static NodeIdentity persist(DataDir data, NodeIdentity identity, String how)
+            throws IOException {
         LOG.info("{} cluster {} as member {}", how, identity.cluster(), identity.member());
         data.writeIdentity(identity);
         return identity;

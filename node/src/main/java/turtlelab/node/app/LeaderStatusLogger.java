@@ -6,17 +6,18 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import turtlelab.join.quorum.Voters;
+import turtlelab.common.quorum.Voters;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.base.work.BackgroundTask;
-import turtlelab.node.base.work.LogBackoff;
+import turtlelab.node.base.concurrent.BackgroundTask;
+import turtlelab.node.base.concurrent.LogBackoff;
 import turtlelab.node.consensus.RaftStatus;
-import turtlelab.node.peer.PeerTransport;
-import turtlelab.node.peer.PeerStatus;
 import turtlelab.node.replica.Replica;
+import turtlelab.node.transport.PeerStatus;
+import turtlelab.node.transport.PeerTransport;
 
 /**
- * A logger of leader changes and, while there is no leader, of unreachable members: after a few seconds, then with backoff. Runs on its own thread, {@code leader-status-log}.
+ * A logger of leader changes and, while there is no leader, of unreachable members: after a few
+ * seconds, then with backoff. Runs on its own thread, {@code leader-status-log}.
  */
 final class LeaderStatusLogger {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderStatusLogger.class);
@@ -36,7 +37,8 @@ final class LeaderStatusLogger {
     }
 
     static BackgroundTask start(Replica replica, PeerTransport transport) {
-        return BackgroundTask.start("leader-status-log", new LeaderStatusLogger(replica, transport)::run);
+        return BackgroundTask.start(
+                "leader-status-log", new LeaderStatusLogger(replica, transport)::run);
     }
 
     private void run(BackgroundTask task) throws InterruptedException {

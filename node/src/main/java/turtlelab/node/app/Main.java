@@ -3,8 +3,8 @@ package turtlelab.node.app;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import turtlelab.join.srv.NameServerOverride;
-import turtlelab.join.tls.JsseSettings;
+import turtlelab.common.discovery.dns.NameServerOverride;
+import turtlelab.common.tls.JsseSettings;
 import turtlelab.node.app.auto.MgmtEnvironment;
 import turtlelab.node.app.flags.ConfigException;
 import turtlelab.node.app.flags.FlagParser;
@@ -13,11 +13,9 @@ import turtlelab.node.app.flags.NodeUsage;
 import turtlelab.node.app.host.HostDaemon;
 import turtlelab.node.app.join.ElasticEnvironment;
 import turtlelab.node.app.snapshot.NodeSnapshotCommand;
-import turtlelab.node.lab.LabControlServer;
+import turtlelab.node.labcontrol.LabControlServer;
 
-/**
- * The entry point of {@code turtled}: parses the configuration, then runs the node or fails.
- */
+/** The entry point of {@code turtled}: parses the configuration, then runs the node or fails. */
 public final class Main {
     private static final String LOG_LEVEL = "org.slf4j.simpleLogger.log.turtlelab";
 
@@ -30,12 +28,11 @@ public final class Main {
         System.exit(run(List.of(args)));
     }
 
-    /**
- * Runs the command given by these arguments; returns the exit code.
- */
+    /** Runs the command given by these arguments; returns the exit code. */
     static int run(List<String> args) {
         if (!args.isEmpty() && args.getFirst().equals("snapshot")) {
-            return new NodeSnapshotCommand(System.out, System.err).run(args.subList(1, args.size()));
+            return new NodeSnapshotCommand(System.out, System.err)
+                    .run(args.subList(1, args.size()));
         }
         if (args.size() == 3 && args.getFirst().equals(LabControlServer.COMMAND)) {
             return LabControlServer.forward(Path.of(args.get(1)), args.get(2), System.err);
@@ -48,7 +45,8 @@ public final class Main {
             }
             var environment =
                     MgmtEnvironment.translate(
-                            ElasticEnvironment.translate(System.getenv()), commandLine.values().keySet());
+                            ElasticEnvironment.translate(System.getenv()),
+                            commandLine.values().keySet());
             var settings = FlagSettings.of(commandLine.values(), environment);
             if (settings.bool("version")) {
                 System.out.print(NodeVersion.text());
@@ -76,8 +74,8 @@ public final class Main {
     }
 
     /**
- * Accepts {@code version} and {@code help} as commands, as many programs do but etcd does not.
- */
+     * Accepts {@code version} and {@code help} as commands, as many programs do but etcd does not.
+     */
     private static List<String> asFlags(List<String> args) {
         return args.equals(List.of("version")) || args.equals(List.of("help"))
                 ? List.of("--" + args.getFirst())

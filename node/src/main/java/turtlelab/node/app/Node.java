@@ -4,30 +4,29 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import turtlelab.node.app.join.LearnerPromoter;
-import turtlelab.node.app.upkeep.MaintenanceTasks;
+import turtlelab.node.app.maintenance.MaintenanceTasks;
 import turtlelab.node.base.Closer;
 import turtlelab.node.base.TimeSource;
-import turtlelab.node.consensus.log.WalMetrics;
+import turtlelab.node.consensus.wal.WalMetrics;
 import turtlelab.node.discovery.DataDir;
 import turtlelab.node.discovery.DiscoveryMethod;
-import turtlelab.node.lab.DiskLayer;
-import turtlelab.node.lab.RaftInspector;
-import turtlelab.node.lab.UnsyncedDisk;
+import turtlelab.node.labcontrol.DiskLayer;
+import turtlelab.node.labcontrol.RaftInspector;
+import turtlelab.node.labcontrol.UnsyncedDisk;
 import turtlelab.node.lease.V2Expiry;
 import turtlelab.node.member.ClusterVersionMonitor;
-import turtlelab.node.member.MemberService;
 import turtlelab.node.member.MemberPublisher;
-import turtlelab.node.peer.http.PeerRoutes;
+import turtlelab.node.member.MemberService;
 import turtlelab.node.replica.Replica;
+import turtlelab.node.transport.http.PeerRoutes;
 
-/**
- * A running node: all its components, opened in order and closed in reverse.
- */
+/** A running node: all its components, opened in order and closed in reverse. */
 public final class Node implements AutoCloseable {
     private static final Duration TRANSFER_TIMEOUT = Duration.ofMillis(700);
 
     static {
-        // Netty would report each buffer to Java Flight Recorder, whose setup is an eighth of the startup work.
+        // Netty would report each buffer to Java Flight Recorder, whose setup is an eighth of the
+        // startup work.
         System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
     }
 
@@ -37,7 +36,12 @@ public final class Node implements AutoCloseable {
     private final ShutdownCause shutdown;
     private final Closer opened;
 
-    private Node(Replica replica, MemberService members, RaftInspector inspector, ShutdownCause shutdown, Closer opened) {
+    private Node(
+            Replica replica,
+            MemberService members,
+            RaftInspector inspector,
+            ShutdownCause shutdown,
+            Closer opened) {
         this.replica = replica;
         this.members = members;
         this.inspector = inspector;
@@ -46,10 +50,12 @@ public final class Node implements AutoCloseable {
     }
 
     /**
- * Starts a node; on return its ports are open, whether or not there is a leader yet.
- * @throws NodeStartException when it must not start with this configuration
- * @throws IOException when a port, a file or the data dir cannot be used; the message says which
- */
+     * Starts a node; on return its ports are open, whether or not there is a leader yet.
+     *
+     * @throws NodeStartException when it must not start with this configuration
+     * @throws IOException when a port, a file or the data dir cannot be used; the message says
+     *     which
+     */
     public static Node start(NodeConfig config, TimeSource time) throws Exception {
         return start(config, time, DiskLayer.PLAIN);
     }
@@ -112,9 +118,7 @@ public final class Node implements AutoCloseable {
         }
     }
 
-    /**
- * Completes when this node must stop on its own.
- */
+    /** Completes when this node must stop on its own. */
     public CompletableFuture<ShutdownCause.Reason> shutdownReason() {
         return shutdown.reason();
     }
@@ -123,9 +127,7 @@ public final class Node implements AutoCloseable {
         return replica;
     }
 
-    /**
- * The inspector through which a lab observes this node.
- */
+    /** The inspector through which a lab observes this node. */
     RaftInspector inspector() {
         return inspector;
     }
@@ -134,9 +136,7 @@ public final class Node implements AutoCloseable {
         return members;
     }
 
-    /**
- * Rejects new work, transfers leadership, finishes and syncs accepted work, and stops.
- */
+    /** Rejects new work, transfers leadership, finishes and syncs accepted work, and stops. */
     @Override
     public void close() throws Exception {
         opened.close();

@@ -6,20 +6,18 @@ import java.util.Optional;
 import turtlelab.node.app.auto.AutoFlags;
 import turtlelab.node.app.auto.HostConfig;
 import turtlelab.node.app.flags.ConfigException;
-import turtlelab.node.app.flags.GoDurationParser;
 import turtlelab.node.app.flags.FlagSettings;
+import turtlelab.node.app.flags.GoDurationParser;
 import turtlelab.node.app.join.DiscoveryFlags;
+import turtlelab.node.app.maintenance.MaintenanceConfig;
 import turtlelab.node.app.security.SecurityConfig;
-import turtlelab.node.app.upkeep.MaintenanceConfig;
 import turtlelab.node.base.UrlSet;
 import turtlelab.node.discovery.BootstrapFlags;
 import turtlelab.node.discovery.DiscoveryMethod;
 import turtlelab.node.grpc.KeepalivePolicy;
 import turtlelab.node.http.AccessRules;
 
-/**
- * A node's complete startup configuration, parsed and validated.
- */
+/** A node's complete startup configuration, parsed and validated. */
 public record NodeConfig(
         BootstrapFlags bootstrap,
         DiscoveryMethod discovery,
@@ -32,14 +30,12 @@ public record NodeConfig(
     private static final Duration MIN_PROGRESS_INTERVAL = Duration.ofMillis(100);
     private static final long DEFAULT_SNAPSHOT_COUNT = 100_000;
 
-    /**
- * The data and WAL directories, and whether writes to them are synced.
- */
+    /** The data and WAL directories, and whether writes to them are synced. */
     public record Directories(Path data, Path wal, boolean synced) {}
 
     /**
- * The listen and advertised client URLs; advertised peer URLs are in {@link BootstrapFlags}.
- */
+     * The listen and advertised client URLs; advertised peer URLs are in {@link BootstrapFlags}.
+     */
     public record Urls(
             UrlSet listenPeer, UrlSet listenClient, UrlSet advertiseClient, UrlSet listenMetrics) {}
 
@@ -54,26 +50,28 @@ public record NodeConfig(
             boolean forceNewCluster) {}
 
     /**
- * The timing of consensus.
- * @param snapshotCount log entries kept for slow followers; one that needs older entries gets a snapshot
- * @param progressInterval the interval between progress notifications to idle watches
- */
+     * The timing of consensus.
+     *
+     * @param snapshotCount log entries kept for slow followers; one that needs older entries gets a
+     *     snapshot
+     * @param progressInterval the interval between progress notifications to idle watches
+     */
     public record Timing(
             Duration heartbeat, Duration election, long snapshotCount, Duration progressInterval) {}
 
-    /**
- * The limits on request size, streams per connection, and client ping rate.
- */
-    public record Limits(int maxTxnOps, int maxRequestBytes, int maxStreams, KeepalivePolicy pings) {}
+    /** The limits on request size, streams per connection, and client ping rate. */
+    public record Limits(
+            int maxTxnOps, int maxRequestBytes, int maxStreams, KeepalivePolicy pings) {}
 
     public String name() {
         return bootstrap.name();
     }
 
     /**
- * Builds the configuration from the settings.
- * @throws ConfigException when etcd would reject it, with etcd's message
- */
+     * Builds the configuration from the settings.
+     *
+     * @throws ConfigException when etcd would reject it, with etcd's message
+     */
     public static NodeConfig of(FlagSettings given) throws ConfigException {
         try {
             return read(given);
@@ -89,7 +87,8 @@ public record NodeConfig(
         var name = settings.text("name");
         var discovery = DiscoveryFlags.read(settings);
         var list =
-                new BootstrapFlags.InitialList(initialCluster(settings, discovery), token(settings));
+                new BootstrapFlags.InitialList(
+                        initialCluster(settings, discovery), token(settings));
         var existing = settings.text("initial-cluster-state").equals("existing");
         return new NodeConfig(
                 new BootstrapFlags(
@@ -106,24 +105,21 @@ public record NodeConfig(
                 host);
     }
 
-    /**
- * A copy with the bootstrap flags that an auto-cluster host has chosen.
- */
+    /** A copy with the bootstrap flags that an auto-cluster host has chosen. */
     public NodeConfig with(BootstrapFlags other) {
         return new NodeConfig(other, discovery, directories, urls, behaviour, security, host);
     }
 
-    /**
- * With a discovery service, its URL serves as the cluster token.
- */
+    /** With a discovery service, its URL serves as the cluster token. */
     private static String token(FlagSettings settings) {
         var service = settings.text("discovery").replaceAll("/+$", "");
         return service.isEmpty() ? settings.text("initial-cluster-token") : service;
     }
 
     /**
- * As in etcd, a named node without {@code --initial-cluster} is the only initial member. A node that uses discovery also starts with a list of just itself.
- */
+     * As in etcd, a named node without {@code --initial-cluster} is the only initial member. A node
+     * that uses discovery also starts with a list of just itself.
+     */
     private static String initialCluster(FlagSettings settings, DiscoveryMethod discovery) {
         var name = settings.text("name");
         boolean discovers = !(discovery instanceof DiscoveryMethod.StaticList);

@@ -6,13 +6,11 @@ import java.time.Duration;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import turtlelab.node.app.supervisor.SystemdNotifier;
+import turtlelab.node.app.systemd.SystemdNotifier;
 import turtlelab.node.base.DiskErrors;
-import turtlelab.node.lab.LabControlServer;
+import turtlelab.node.labcontrol.LabControlServer;
 
-/**
- * The process lifecycle of a node: start, wait, and shut down gracefully on a signal.
- */
+/** The process lifecycle of a node: start, wait, and shut down gracefully on a signal. */
 final class NodeDaemon {
     private static final Logger LOG = LoggerFactory.getLogger(NodeDaemon.class);
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofMillis(1900);
@@ -20,9 +18,7 @@ final class NodeDaemon {
 
     private NodeDaemon() {}
 
-    /**
- * Runs a node until it stops; returns the exit code.
- */
+    /** Runs a node until it stops; returns the exit code. */
     static int run(NodeConfig config, List<String> warnings) {
         warnings.forEach(LOG::warn);
         logStartup(config);
@@ -51,9 +47,7 @@ final class NodeDaemon {
         return EXIT_FAILURE;
     }
 
-    /**
- * Logs the stack trace only when a bug may be the cause.
- */
+    /** Logs the stack trace only when a bug may be the cause. */
     private static void logFailure(String what, Exception failure, Path data) {
         var diskError = DiskErrors.describe(failure, data);
         if (diskError.isPresent()) {
@@ -83,8 +77,8 @@ final class NodeDaemon {
     }
 
     /**
- * SIGTERM: transfers leadership, then closes everything; a hanging disk cannot block the exit.
- */
+     * SIGTERM: transfers leadership, then closes everything; a hanging disk cannot block the exit.
+     */
     private static void shutDown(Node node, SystemdNotifier notifier, Path data) {
         notifier.stopping();
         var closing =
@@ -92,8 +86,7 @@ final class NodeDaemon {
         closing.start();
         try {
             if (!closing.join(SHUTDOWN_TIMEOUT)) {
-                LOG.warn(
-                        "shutdown timed out; acknowledged writes are on disk, so exiting now");
+                LOG.warn("shutdown timed out; acknowledged writes are on disk, so exiting now");
                 Runtime.getRuntime().halt(EXIT_FAILURE);
             }
         } catch (InterruptedException _) {

@@ -11,49 +11,47 @@ import turtlelab.node.auth.SimpleTokens;
 import turtlelab.node.auto.ReconcileLoop;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.engine.EngineConfig;
-import turtlelab.node.consensus.log.WalMetrics;
-import turtlelab.node.consensus.log.LogStore;
-import turtlelab.node.consensus.log.Wal;
 import turtlelab.node.consensus.raft.RaftConfig;
 import turtlelab.node.consensus.raft.RaftLimits;
-import turtlelab.node.consensus.threads.EngineRuntime;
-import turtlelab.node.consensus.threads.RaftConsensus;
+import turtlelab.node.consensus.runtime.EngineRuntime;
+import turtlelab.node.consensus.runtime.RaftConsensus;
+import turtlelab.node.consensus.wal.LogStore;
+import turtlelab.node.consensus.wal.Wal;
+import turtlelab.node.consensus.wal.WalMetrics;
 import turtlelab.node.discovery.DataDir;
 import turtlelab.node.discovery.DataDirValidator;
 import turtlelab.node.discovery.NodeIdentity;
-import turtlelab.node.front.ListenAddresses;
-import turtlelab.node.front.ProtocolRoute;
-import turtlelab.node.front.ProtocolMatcher;
-import turtlelab.node.front.PortConfig;
-import turtlelab.node.front.ConnectionMux;
 import turtlelab.node.grpc.RequestLimits;
-import turtlelab.node.http.RouteModule;
 import turtlelab.node.http.ClientPort;
 import turtlelab.node.http.ClientServices;
-import turtlelab.node.http.figures.MetricsEndpoint;
+import turtlelab.node.http.RouteModule;
+import turtlelab.node.http.metrics.MetricsEndpoint;
 import turtlelab.node.http.v2.V2Api;
-import turtlelab.node.lab.DiskLayer;
+import turtlelab.node.labcontrol.DiskLayer;
 import turtlelab.node.lease.Lessor;
+import turtlelab.node.listener.ConnectionMux;
+import turtlelab.node.listener.ListenAddresses;
+import turtlelab.node.listener.PortConfig;
+import turtlelab.node.listener.ProtocolMatcher;
+import turtlelab.node.listener.ProtocolRoute;
 import turtlelab.node.member.MemberService;
 import turtlelab.node.member.ReplicatedMembers;
-import turtlelab.node.peer.LocalPeer;
-import turtlelab.node.peer.PeerMetrics;
-import turtlelab.node.peer.PeerListener;
-import turtlelab.node.peer.PeerTransport;
-import turtlelab.node.peer.http.HttpLeaseForwarder;
-import turtlelab.node.peer.http.PeerHttpClient;
-import turtlelab.node.peer.http.PeerRoutes;
-import turtlelab.node.peer.traffic.AppendTraffic;
-import turtlelab.node.peer.traffic.CountedTransport;
 import turtlelab.node.replica.LocalReplica;
 import turtlelab.node.replica.ReplicaSettings;
 import turtlelab.node.storage.Storage;
 import turtlelab.node.storage.files.DiskFolder;
+import turtlelab.node.transport.LocalPeer;
+import turtlelab.node.transport.PeerListener;
+import turtlelab.node.transport.PeerMetrics;
+import turtlelab.node.transport.PeerTransport;
+import turtlelab.node.transport.http.HttpLeaseForwarder;
+import turtlelab.node.transport.http.PeerHttpClient;
+import turtlelab.node.transport.http.PeerRoutes;
+import turtlelab.node.transport.stats.AppendTraffic;
+import turtlelab.node.transport.stats.CountedTransport;
 import turtlelab.node.watch.WatchHub;
 
-/**
- * A factory that builds a node's components from its configuration; {@link Node} wires them.
- */
+/** A factory that builds a node's components from its configuration; {@link Node} wires them. */
 record NodeFactory(
         NodeConfig config,
         TimeSource time,
@@ -68,10 +66,9 @@ record NodeFactory(
     /** What etcd keeps for slow followers; a smaller {@code --snapshot-count} keeps less. */
     private static final int MAX_KEPT_ENTRIES = 5_000;
 
-    /**
- * Loads certificates and keys, so that errors are reported before the data dir is touched.
- */
-    static NodeFactory of(NodeConfig config, TimeSource time, ShutdownCause shutdown) throws IOException {
+    /** Loads certificates and keys, so that errors are reported before the data dir is touched. */
+    static NodeFactory of(NodeConfig config, TimeSource time, ShutdownCause shutdown)
+            throws IOException {
         var security =
                 config.security()
                         .open(config.urls().listenClient(), config.urls().listenPeer(), time);
@@ -176,9 +173,14 @@ record NodeFactory(
     }
 
     AutoCloseable peerPort(PeerTransport transport, PeerRoutes routes) throws Exception {
-        var streams = new ProtocolRoute(ProtocolMatcher.startsWith(PeerTransport.magic()), transport::accept);
+        var streams =
+                new ProtocolRoute(
+                        ProtocolMatcher.startsWith(PeerTransport.magic()), transport::accept);
         var port =
-                new PortConfig("peer", ListenAddresses.of(config.urls().listenPeer(), security.peer()), time);
+                new PortConfig(
+                        "peer",
+                        ListenAddresses.of(config.urls().listenPeer(), security.peer()),
+                        time);
         return ConnectionMux.open(port, List.of(streams), routes::addTo);
     }
 
@@ -227,9 +229,7 @@ record NodeFactory(
         return v2;
     }
 
-    /**
- * Registers the metrics that the client port cannot provide.
- */
+    /** Registers the metrics that the client port cannot provide. */
     void metrics(LocalReplica replica, WalMetrics log, AppendTraffic traffic) {
         var quota = config.behaviour().maintenance().quotaBytes();
         var endpoint = new MetricsEndpoint(registry);
@@ -248,7 +248,9 @@ record NodeFactory(
         var wanted = config.behaviour().limits().maxRequestBytes();
         if (wanted > limits.maxRequestBytes()) {
             LOG.warn(
-                    "--max-request-bytes={} is too large for this member's heap: it accepts requests of up to {} bytes; give it a larger heap (TURTLED_HEAP), which helps up to {}",
+                    "--max-request-bytes={} is too large for this member's heap: it accepts"
+                        + " requests of up to {} bytes; give it a larger heap (TURTLED_HEAP), which"
+                        + " helps up to {}",
                     wanted,
                     limits.maxRequestBytes(),
                     ReplicaSettings.MAX_ENTRY_BYTES);
@@ -274,12 +276,13 @@ record NodeFactory(
                         registry,
                         shutdown);
         return ClientPort.open(
-                settings, clientServices, config.behaviour().enableV2() ? v2 : RouteModule.NONE, time);
+                settings,
+                clientServices,
+                config.behaviour().enableV2() ? v2 : RouteModule.NONE,
+                time);
     }
 
-    /**
- * Caps the size of one request at the memory budget for all requests together.
- */
+    /** Caps the size of one request at the memory budget for all requests together. */
     private RequestLimits requestLimits() {
         var limits = config.behaviour().limits();
         int max = ReplicaSettings.commandBytesCeiling();
@@ -287,9 +290,7 @@ record NodeFactory(
                 .withMaxStreams(limits.maxStreams());
     }
 
-    /**
- * Starts the reconciler, but only on hosts of an automatic cluster.
- */
+    /** Starts the reconciler, but only on hosts of an automatic cluster. */
     AutoCloseable reconciler(LocalReplica replica) {
         var host = config.host();
         if (host.isEmpty()) {

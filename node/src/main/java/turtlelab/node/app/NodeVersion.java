@@ -2,22 +2,16 @@ package turtlelab.node.app;
 
 import java.util.Locale;
 
-/**
- * The version output: etcd's four lines, which tools parse, followed by turtled's.
- */
+/** The version output: etcd's four lines, which tools parse, followed by turtled's. */
 final class NodeVersion {
     static final String ETCD = "3.4.23";
 
-    /**
- * The version when running outside a jar.
- */
+    /** The version when running outside a jar. */
     private static final String UNPACKED = "development";
 
     private NodeVersion() {}
 
-    /**
- * The turtled version from the jar's manifest.
- */
+    /** The turtled version from the jar's manifest. */
     static String own() {
         var version = NodeVersion.class.getPackage().getImplementationVersion();
         return version == null ? UNPACKED : version;

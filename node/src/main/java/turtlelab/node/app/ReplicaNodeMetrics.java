@@ -3,9 +3,7 @@ package turtlelab.node.app;
 import turtlelab.node.http.NodeMetrics;
 import turtlelab.node.replica.LocalReplica;
 
-/**
- * An adapter that exposes the replica's counters to {@code /metrics}.
- */
+/** An adapter that exposes the replica's counters to {@code /metrics}. */
 record ReplicaNodeMetrics(LocalReplica replica) implements NodeMetrics {
     @Override
     public long leaderChanges() {

@@ -7,11 +7,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import turtlelab.node.base.DiskErrors;
 import turtlelab.node.base.TimeSource;
-import turtlelab.node.base.work.LogThrottle;
+import turtlelab.node.base.concurrent.LogThrottle;
 import turtlelab.node.consensus.FatalHandler;
 
 /**
- * A holder for the reason why a node must stop on its own. The first reason wins, and is logged before it is published, since the process exit does not wait for the log. Thread-safe.
+ * A holder for the reason why a node must stop on its own. The first reason wins, and is logged
+ * before it is published, since the process exit does not wait for the log. Thread-safe.
  */
 public final class ShutdownCause implements FatalHandler {
     private static final Logger LOG = LoggerFactory.getLogger(ShutdownCause.class);
@@ -21,17 +22,13 @@ public final class ShutdownCause implements FatalHandler {
     private final AtomicBoolean known = new AtomicBoolean();
     private final CompletableFuture<Reason> reason = new CompletableFuture<>();
 
-    /**
- * Creates one for a node with this data directory.
- */
+    /** Creates one for a node with this data directory. */
     public ShutdownCause(Path folder, TimeSource time) {
         this.folder = folder;
         this.throttle = new LogThrottle(time);
     }
 
-    /**
- * The reason for the shutdown.
- */
+    /** The reason for the shutdown. */
     public enum Reason {
         /** The cluster has removed this member. */
         REMOVED,
@@ -39,9 +36,7 @@ public final class ShutdownCause implements FatalHandler {
         FAILED
     }
 
-    /**
- * Completes when the node must stop.
- */
+    /** Completes when the node must stop. */
     public CompletableFuture<Reason> reason() {
         return reason.copy();
     }
@@ -57,7 +52,8 @@ public final class ShutdownCause implements FatalHandler {
                             },
                             () ->
                                     LOG.error(
-                                            "this node must stop, since it cannot continue safely: {}",
+                                            "this node must stop, since it cannot continue safely:"
+                                                    + " {}",
                                             what,
                                             cause));
             reason.complete(Reason.FAILED);

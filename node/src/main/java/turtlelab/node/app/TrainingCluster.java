@@ -10,19 +10,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import turtlelab.join.hardship.LabSocket;
-import turtlelab.join.motion.LabClock;
+import turtlelab.common.labclock.LabClock;
+import turtlelab.common.labcontrol.LabSocket;
 import turtlelab.node.app.flags.FlagParser;
 import turtlelab.node.app.flags.FlagSettings;
 import turtlelab.node.base.Closer;
 import turtlelab.node.base.TimeSource;
-import turtlelab.node.lab.LabControlServer;
+import turtlelab.node.labcontrol.LabControlServer;
 
 /** A cluster of three in this JVM, on ports of the loopback interface. */
 final class TrainingCluster implements AutoCloseable {
-    /**
- * A client port and a peer port for each node.
- */
+    /** A client port and a peer port for each node. */
     static final int PORTS = 6;
 
     private final List<InetSocketAddress> clients;
@@ -34,10 +32,11 @@ final class TrainingCluster implements AutoCloseable {
     }
 
     /**
- * Starts the nodes; on return their ports are open.
- * @param folder for their data; existing data is reused
- * @param ports as many as {@link #PORTS}
- */
+     * Starts the nodes; on return their ports are open.
+     *
+     * @param folder for their data; existing data is reused
+     * @param ports as many as {@link #PORTS}
+     */
     static TrainingCluster start(Path folder, List<InetSocketAddress> ports) throws Exception {
         int count = ports.size() / 2;
         var peers = ports.subList(count, 2 * count);
@@ -59,7 +58,10 @@ final class TrainingCluster implements AutoCloseable {
                                 "--initial-cluster=" + cluster);
                 var settings = FlagSettings.of(FlagParser.parse(args).values(), Map.of());
                 var config = NodeConfig.of(settings);
-                opening.add(i == 0 ? startWithLabControl(config, folder) : Node.start(config, TimeSource.SYSTEM));
+                opening.add(
+                        i == 0
+                                ? startWithLabControl(config, folder)
+                                : Node.start(config, TimeSource.SYSTEM));
             }
             return new TrainingCluster(ports.subList(0, count), opening.keep());
         }
@@ -87,9 +89,7 @@ final class TrainingCluster implements AutoCloseable {
         return "http://127.0.0.1:" + address.getPort();
     }
 
-    /**
- * Finds free ports; holds each until all are found, to avoid duplicates.
- */
+    /** Finds free ports; holds each until all are found, to avoid duplicates. */
     static List<InetSocketAddress> freePorts() throws IOException {
         var sockets = new ArrayList<ServerSocket>();
         try {

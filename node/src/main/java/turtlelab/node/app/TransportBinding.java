@@ -5,13 +5,14 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.FatalHandler;
 import turtlelab.node.consensus.RaftMessage;
-import turtlelab.node.consensus.threads.MessageSink;
-import turtlelab.node.peer.PeerMetrics;
-import turtlelab.node.peer.PeerListener;
-import turtlelab.node.peer.traffic.AppendTraffic;
+import turtlelab.node.consensus.runtime.MessageSink;
+import turtlelab.node.transport.PeerListener;
+import turtlelab.node.transport.PeerMetrics;
+import turtlelab.node.transport.stats.AppendTraffic;
 
 /**
- * A late binding between the peer transport and the Raft engine, which depend on each other. Messages that arrive before the engine exists are dropped, which Raft tolerates.
+ * A late binding between the peer transport and the Raft engine, which depend on each other.
+ * Messages that arrive before the engine exists are dropped, which Raft tolerates.
  */
 final class TransportBinding implements PeerListener {
     private final FatalHandler fatalHandler;
@@ -25,9 +26,7 @@ final class TransportBinding implements PeerListener {
         this.traffic = traffic;
     }
 
-    /**
- * The statistics of the messages that pass through here.
- */
+    /** The statistics of the messages that pass through here. */
     AppendTraffic traffic() {
         return traffic;
     }

@@ -4,25 +4,24 @@ import java.io.IOException;
 import java.nio.file.Path;
 import turtlelab.node.consensus.LogPosition;
 import turtlelab.node.consensus.StateMachine.AppliedState;
-import turtlelab.node.consensus.engine.RaftBootstrap;
 import turtlelab.node.consensus.engine.ForcedCluster;
-import turtlelab.node.consensus.log.FileLogDirectory;
-import turtlelab.node.consensus.log.WalMetrics;
-import turtlelab.node.consensus.log.Wal;
-import turtlelab.node.consensus.log.WalRules;
+import turtlelab.node.consensus.engine.RaftBootstrap;
 import turtlelab.node.consensus.raft.RaftLimits;
+import turtlelab.node.consensus.wal.FileLogDirectory;
+import turtlelab.node.consensus.wal.Wal;
+import turtlelab.node.consensus.wal.WalMetrics;
+import turtlelab.node.consensus.wal.WalRules;
 import turtlelab.node.discovery.NodeIdentity;
-import turtlelab.node.lab.DiskLayer;
+import turtlelab.node.labcontrol.DiskLayer;
 
-/**
- * The opener of this node's WAL; an initial member's WAL begins with the initial membership.
- */
+/** The opener of this node's WAL; an initial member's WAL begins with the initial membership. */
 record WalInitializer(Path directory, DiskLayer disk) {
 
     /**
- * Opens the WAL, writing the bootstrap entries if this initial member has not done so yet.
- * @param metrics records the disk activity from now on
- */
+     * Opens the WAL, writing the bootstrap entries if this initial member has not done so yet.
+     *
+     * @param metrics records the disk activity from now on
+     */
     Wal open(NodeIdentity identity, AppliedState state, WalMetrics metrics) throws IOException {
         if (identity.isInitialMember() && state.position().equals(LogPosition.ORIGIN)) {
             try (var log = wal(WalMetrics.unexported())) {
@@ -34,9 +33,7 @@ record WalInitializer(Path directory, DiskLayer disk) {
         return wal(metrics);
     }
 
-    /**
- * Permanently removes all other members, as {@code --force-new-cluster} requires.
- */
+    /** Permanently removes all other members, as {@code --force-new-cluster} requires. */
     void forceNewCluster(NodeIdentity identity, AppliedState state) throws IOException {
         try (var log = wal(WalMetrics.unexported())) {
             ForcedCluster.force(log, state, identity.member());

@@ -1,6 +1,4 @@
-/**
- * Startup and shutdown: parses flags, wires components by constructor, closes them in reverse.
- */
+/** Startup and shutdown: parses flags, wires components by constructor, closes them in reverse. */
 @NullMarked
 package turtlelab.node.app;
 

@@ -12,12 +12,10 @@ import java.security.spec.PSSParameterSpec;
 import java.util.Optional;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import turtlelab.join.tls.Pem;
-import turtlelab.join.tls.TlsFileException;
+import turtlelab.common.tls.Pem;
+import turtlelab.common.tls.TlsFileException;
 
-/**
- * A JWT signing algorithm, such as {@code RS256}, with its keys.
- */
+/** A JWT signing algorithm, such as {@code RS256}, with its keys. */
 public final class JwtSignMethod {
     private final String name;
     private final Optional<? extends Key> signingKey;
@@ -34,8 +32,9 @@ public final class JwtSignMethod {
     }
 
     /**
- * Reads and tests the keys; throws {@link TlsFileException}. Without a private key it only verifies.
- */
+     * Reads and tests the keys; throws {@link TlsFileException}. Without a private key it only
+     * verifies.
+     */
     public static JwtSignMethod read(
             String name, Optional<Path> privateKey, Optional<Path> publicKey) {
         var isShared = name.startsWith("HS");
@@ -57,7 +56,8 @@ public final class JwtSignMethod {
                         publicKey.map(Pem::publicKey).orElseGet(() -> Pem.derivePublicKey(file)));
         if (!method.selfTest()) {
             throw new TlsFileException(
-                    ("auth: invalid auth options: %s must be a key for %s, and pub-key its public key")
+                    ("auth: invalid auth options: %s must be a key for %s, and pub-key its public"
+                                    + " key")
                             .formatted(file, name));
         }
         return method;
@@ -80,7 +80,9 @@ public final class JwtSignMethod {
     /** Empty without a private key. */
     Optional<byte[]> sign(byte[] text) {
         try {
-            return signingKey.isEmpty() ? Optional.empty() : Optional.of(signed(text, signingKey.get()));
+            return signingKey.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(signed(text, signingKey.get()));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("the key was tested at startup", e);
         }

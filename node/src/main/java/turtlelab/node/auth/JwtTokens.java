@@ -9,24 +9,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import turtlelab.join.base.Json;
+import turtlelab.common.base.Json;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.state.StateView;
 import turtlelab.node.state.auth.AuthInfo;
 
-/**
- * A provider of JSON Web Tokens. The node's flag selects the algorithm, never the token.
- */
+/** A provider of JSON Web Tokens. The node's flag selects the algorithm, never the token. */
 public final class JwtTokens implements TokenProvider {
     private static final int MAX_CACHED = 10_000;
     private final JwtSignMethod method;
     private final Duration ttl;
     private final TimeSource time;
 
-    /**
- * A cache by token digest: verifying a signature takes longer than a put.
- */
+    /** A cache by token digest: verifying a signature takes longer than a put. */
     private final Map<Bytes, Claims> verified = new ConcurrentHashMap<>();
 
     private record Claims(AuthInfo authInfo, long expirySeconds) {}

@@ -11,7 +11,9 @@ import java.util.concurrent.Semaphore;
 import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 
 /**
- * A bcrypt hasher and verifier, as in etcd. A hash deliberately takes a tenth of a second, so recent matches are cached (as a digest with a per-process secret), and only a few are computed at a time. Thread-safe, but never call it on the apply thread.
+ * A bcrypt hasher and verifier, as in etcd. A hash deliberately takes a tenth of a second, so
+ * recent matches are cached (as a digest with a per-process secret), and only a few are computed at
+ * a time. Thread-safe, but never call it on the apply thread.
  */
 public final class PasswordHasher {
     /** As in etcd. */
@@ -36,9 +38,7 @@ public final class PasswordHasher {
                 }
             };
 
-    /**
- * Creates a hasher that draws salts from this source.
- */
+    /** Creates a hasher that draws salts from this source. */
     public PasswordHasher(SecureRandom random) {
         this(random, DEFAULT_COST);
     }
@@ -55,9 +55,7 @@ public final class PasswordHasher {
         random.nextBytes(secret);
     }
 
-    /**
- * Returns the salted hash to store for a password.
- */
+    /** Returns the salted hash to store for a password. */
     public String hash(String password) {
         var salt = new byte[SALT_BYTES];
         random.nextBytes(salt);
@@ -65,8 +63,9 @@ public final class PasswordHasher {
     }
 
     /**
- * Whether a password matches a hash. Callers wait in arrival order; their bounded thread pools limit the wait, so load delays the result but never changes it.
- */
+     * Whether a password matches a hash. Callers wait in arrival order; their bounded thread pools
+     * limit the wait, so load delays the result but never changes it.
+     */
     public boolean matches(String password, String hash) throws InterruptedException {
         var digest = digest(password, hash);
         if (isCached(hash, digest)) {
@@ -75,8 +74,7 @@ public final class PasswordHasher {
         permits.acquire();
         try {
             // An earlier caller may have verified the same password during the wait.
-            if (!isCached(hash, digest)
-                    && !OpenBSDBCrypt.checkPassword(hash, bytes(password))) {
+            if (!isCached(hash, digest) && !OpenBSDBCrypt.checkPassword(hash, bytes(password))) {
                 return false;
             }
             synchronized (cache) {

@@ -17,21 +17,18 @@ import turtlelab.node.state.StateView;
 import turtlelab.node.state.auth.AuthInfo;
 
 /**
- * A provider of simple tokens: sixteen letters, a dot, and the index of their login entry. The log and memory hold only digests of the letters. Each member tracks a token's idle time by itself.
+ * A provider of simple tokens: sixteen letters, a dot, and the index of their login entry. The log
+ * and memory hold only digests of the letters. Each member tracks a token's idle time by itself.
  */
 public final class SimpleTokens implements TokenProvider {
     private static final String ALPHABET = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
     private static final int LETTERS = 16;
     private static final Pattern FORMAT = Pattern.compile("[a-zA-Z]{16}[.]([0-9]{1,18})");
 
-    /**
- * Beyond this the least recently used token is evicted; its client logs in again.
- */
+    /** Beyond this the least recently used token is evicted; its client logs in again. */
     private static final int MAX_TOKENS = 20_000;
 
-    /**
- * In log entries; a member does not wait for a token that is further ahead.
- */
+    /** In log entries; a member does not wait for a token that is further ahead. */
     private static final int MAX_LAG = 100_000;
 
     private final Duration ttl;
@@ -41,17 +38,13 @@ public final class SimpleTokens implements TokenProvider {
 
     private record Login(AuthInfo authInfo, long expiryNanos) {}
 
-    /**
- * Creates a provider whose tokens expire after this idle time.
- */
+    /** Creates a provider whose tokens expire after this idle time. */
     public SimpleTokens(Duration ttl, TimeSource time) {
         this.ttl = ttl;
         this.time = time;
     }
 
-    /**
- * Generates the secret part of a new token.
- */
+    /** Generates the secret part of a new token. */
     public String newSecret() {
         var letters = new StringBuilder();
         random.ints(LETTERS, 0, ALPHABET.length())
@@ -67,9 +60,7 @@ public final class SimpleTokens implements TokenProvider {
         }
     }
 
-    /**
- * Registers the token of an applied login entry.
- */
+    /** Registers the token of an applied login entry. */
     public synchronized void register(Command.LogIn entry) {
         logins.putLast(entry.digest(), new Login(entry.authInfo(), time.deadline(ttl)));
         if (logins.size() > MAX_TOKENS) {

@@ -7,7 +7,8 @@ import turtlelab.node.state.v2.auth.V2Role;
 import turtlelab.node.state.v2.auth.V2User;
 
 /**
- * An authorizer for the v2 API, based on this member's view of users and roles. While authentication is disabled, everything is allowed.
+ * An authorizer for the v2 API, based on this member's view of users and roles. While
+ * authentication is disabled, everything is allowed.
  */
 public final class V2Authorizer {
     private final Supplier<V2AuthView> accounts;
@@ -19,15 +20,14 @@ public final class V2Authorizer {
     }
 
     /**
- * The access to a key that a request needs.
- * @param key as in the path, after {@code /v2/keys}
- * @param recursive including all keys below it
- */
+     * The access to a key that a request needs.
+     *
+     * @param key as in the path, after {@code /v2/keys}
+     * @param recursive including all keys below it
+     */
     public record Access(String key, boolean recursive, boolean write) {}
 
-    /**
- * Whether authentication is enabled.
- */
+    /** Whether authentication is enabled. */
     public boolean isEnabled() {
         return accounts.get().enabled();
     }
@@ -38,9 +38,7 @@ public final class V2Authorizer {
         return !known.enabled() || user(known, caller).filter(V2User::isRoot).isPresent();
     }
 
-    /**
- * Whether the caller has this access; an anonymous caller has the guest role.
- */
+    /** Whether the caller has this access; an anonymous caller has the guest role. */
     public boolean mayAccess(V2Credentials caller, Access access) throws InterruptedException {
         var known = accounts.get();
         if (!known.enabled()) {
@@ -66,10 +64,9 @@ public final class V2Authorizer {
                 : role.hasAccess(access.key(), access.write());
     }
 
-    /**
- * Empty if there is no such user, or the password is wrong.
- */
-    private Optional<V2User> user(V2AuthView known, V2Credentials caller) throws InterruptedException {
+    /** Empty if there is no such user, or the password is wrong. */
+    private Optional<V2User> user(V2AuthView known, V2Credentials caller)
+            throws InterruptedException {
         if (!(caller instanceof V2Credentials.Basic basic)) {
             return caller instanceof V2Credentials.Certified(var name)
                     ? known.user(name)

@@ -5,25 +5,17 @@ import java.util.Base64;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The credentials that a request presents.
- */
+/** The credentials that a request presents. */
 public sealed interface V2Credentials {
-    /**
- * No credentials.
- */
+    /** No credentials. */
     record Anonymous() implements V2Credentials {}
 
     record Basic(String user, String password) implements V2Credentials {}
 
-    /**
- * A user named by the client certificate.
- */
+    /** A user named by the client certificate. */
     record Certified(String user) implements V2Credentials {}
 
-    /**
- * Credentials that cannot be parsed.
- */
+    /** Credentials that cannot be parsed. */
     record Malformed() implements V2Credentials {}
 
     /**

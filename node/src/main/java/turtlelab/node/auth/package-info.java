@@ -1,6 +1,4 @@
-/**
- * Authentication by passwords and tokens, and authorization for the v2 API.
- */
+/** Authentication by passwords and tokens, and authorization for the v2 API. */
 @NullMarked
 package turtlelab.node.auth;
 

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.random.RandomGenerator;
-import turtlelab.join.auto.PlanAction;
-import turtlelab.join.auto.PlanAction.KeyOp;
-import turtlelab.join.auto.ReconcileStep;
+import turtlelab.common.membership.auto.PlanAction;
+import turtlelab.common.membership.auto.PlanAction.KeyOp;
+import turtlelab.common.membership.auto.ReconcileStep;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.base.MemberIds;
@@ -17,17 +17,15 @@ import turtlelab.node.base.UrlSet;
 import turtlelab.node.consensus.MembershipChange;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.replica.Replica;
-import turtlelab.node.state.Command;
 import turtlelab.node.state.ApplyResult;
+import turtlelab.node.state.Command;
 import turtlelab.node.state.auth.AuthInfo;
-import turtlelab.node.state.kv.Compare;
-import turtlelab.node.state.kv.KeyRange;
-import turtlelab.node.state.kv.KvResult;
-import turtlelab.node.state.kv.Operation;
+import turtlelab.node.state.mvcc.Compare;
+import turtlelab.node.state.mvcc.KeyRange;
+import turtlelab.node.state.mvcc.KvResult;
+import turtlelab.node.state.mvcc.Operation;
 
-/**
- * An executor for one call of a plan; changes take effect only in the term of the decision.
- */
+/** An executor for one call of a plan; changes take effect only in the term of the decision. */
 final class ReconcileExecutor {
     private final Replica replica;
     private final TimeSource time;
@@ -39,9 +37,7 @@ final class ReconcileExecutor {
         this.random = random;
     }
 
-    /**
- * Executes it and waits; returns why it failed or may have failed, or empty on success.
- */
+    /** Executes it and waits; returns why it failed or may have failed, or empty on success. */
     Optional<String> execute(PlanAction planAction, long term) throws InterruptedException {
         return switch (planAction) {
             case PlanAction.Write write -> write(write, term);
@@ -111,9 +107,7 @@ final class ReconcileExecutor {
         return KeyRange.single(Bytes.utf8(key));
     }
 
-    /**
- * Grants a lease for one key; if the put never follows, the lease expires unused.
- */
+    /** Grants a lease for one key; if the put never follows, the lease expires unused. */
     private long lease(long seconds) throws InterruptedException {
         var id = random.nextLong(1, Long.MAX_VALUE);
         await(

@@ -9,31 +9,32 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import turtlelab.join.auto.AutoKeys;
-import turtlelab.join.auto.AutoClusterState;
-import turtlelab.join.auto.PlanAction;
-import turtlelab.join.auto.ReconcileDecision;
-import turtlelab.join.auto.DecisionLogEntry;
-import turtlelab.join.auto.MemberTracker;
-import turtlelab.join.auto.ReconcilePolicy;
-import turtlelab.join.auto.ReconcilePlan;
-import turtlelab.join.auto.Reconciler;
-import turtlelab.join.auto.ReconcileInput;
-import turtlelab.join.auto.ReconcileStep;
+import turtlelab.common.membership.auto.AutoClusterState;
+import turtlelab.common.membership.auto.AutoKeys;
+import turtlelab.common.membership.auto.DecisionLogEntry;
+import turtlelab.common.membership.auto.MemberTracker;
+import turtlelab.common.membership.auto.PlanAction;
+import turtlelab.common.membership.auto.ReconcileDecision;
+import turtlelab.common.membership.auto.ReconcileInput;
+import turtlelab.common.membership.auto.ReconcilePlan;
+import turtlelab.common.membership.auto.ReconcilePolicy;
+import turtlelab.common.membership.auto.ReconcileStep;
+import turtlelab.common.membership.auto.Reconciler;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.consensus.StateMachine.RoleChange;
 import turtlelab.node.replica.Replica;
 
 /**
- * The leader's loop for automatic clustering: it repeatedly observes, decides, and takes one step. It is level-triggered, so no event can be missed, and its state lasts for one term. It is woken only on becoming leader, so that a dead leader's work does not wait for the next poll. Runs on its own thread, {@code auto-reconciler}.
+ * The leader's loop for automatic clustering: it repeatedly observes, decides, and takes one step.
+ * It is level-triggered, so no event can be missed, and its state lasts for one term. It is woken
+ * only on becoming leader, so that a dead leader's work does not wait for the next poll. Runs on
+ * its own thread, {@code auto-reconciler}.
  */
 public final class ReconcileLoop implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ReconcileLoop.class);
 
-    /**
- * The short delay before the next pass after a step has changed something.
- */
+    /** The short delay before the next pass after a step has changed something. */
     private static final Duration STEP_DELAY = Duration.ofMillis(20);
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(1);
@@ -63,31 +64,26 @@ public final class ReconcileLoop implements AutoCloseable {
     }
 
     /**
- * The loop's dependencies.
- * @param pollInterval the poll interval while nothing changes
- */
+     * The loop's dependencies.
+     *
+     * @param pollInterval the poll interval while nothing changes
+     */
     public record Context(TimeSource time, RandomGenerator random, Duration pollInterval) {
 
-        /**
- * Polls five times per second.
- */
+        /** Polls five times per second. */
         public Context(TimeSource time, RandomGenerator random) {
             this(time, random, Duration.ofMillis(200));
         }
     }
 
-    /**
- * Starts the loop; it idles until {@link #roleChanged} reports that this member is leader.
- */
+    /** Starts the loop; it idles until {@link #roleChanged} reports that this member is leader. */
     public static ReconcileLoop start(Replica replica, ReconcilePolicy policy, Context context) {
         var loop = new ReconcileLoop(replica, policy, context);
         loop.thread.start();
         return loop;
     }
 
-    /**
- * Wakes the loop, so that a new leader reconciles at once. Called on the engine thread.
- */
+    /** Wakes the loop, so that a new leader reconciles at once. Called on the engine thread. */
     public void roleChanged(RoleChange change) {
         leaderTerm = change.role() == RaftRole.LEADER ? change.term() : 0;
         wakeup.release();
@@ -104,13 +100,16 @@ public final class ReconcileLoop implements AutoCloseable {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | RuntimeException bug) {
-            LOG.error("automatic clustering stopped after an internal error; restart this member", bug);
+            LOG.error(
+                    "automatic clustering stopped after an internal error; restart this member",
+                    bug);
         }
     }
 
     /**
- * Runs one pass; returns whether it changed anything. The ReadIndex ensures that this member is the leader and has applied all earlier changes.
- */
+     * Runs one pass; returns whether it changed anything. The ReadIndex ensures that this member is
+     * the leader and has applied all earlier changes.
+     */
     private boolean reconcile() throws InterruptedException, ExecutionException {
         long ownTerm = leaderTerm;
         if (ownTerm == 0) {
@@ -135,7 +134,8 @@ public final class ReconcileLoop implements AutoCloseable {
         return act(now, Reconciler.decide(now));
     }
 
-    private boolean act(ReconcileInput now, ReconcileDecision decision) throws InterruptedException {
+    private boolean act(ReconcileInput now, ReconcileDecision decision)
+            throws InterruptedException {
         warnOnInvalidSize(now);
         publish(decision);
         var calls = ReconcilePlan.of(now, decision, term);
@@ -160,16 +160,17 @@ public final class ReconcileLoop implements AutoCloseable {
         lastWarning = warning;
     }
 
-    /**
- * Publishes the current decision for operators: a hold must be visible with its reason.
- */
+    /** Publishes the current decision for operators: a hold must be visible with its reason. */
     private void publish(ReconcileDecision decision) throws InterruptedException {
         var text = DecisionLogEntry.encodeCurrent(term, decision);
         if (text.equals(lastPublished)) {
             return;
         }
         lastPublished = text;
-        LOG.info("automatic clustering: {}: {}", DecisionLogEntry.describe(decision.step()), decision.why());
+        LOG.info(
+                "automatic clustering: {}: {}",
+                DecisionLogEntry.describe(decision.step()),
+                decision.why());
         if (!(decision.step() instanceof ReconcileStep.TransferLeader)) {
             var note = new PlanAction.KeyOp.Put(AutoKeys.NOW, text);
             executor.execute(new PlanAction.Write(List.of(note), List.of()), term)

@@ -4,26 +4,24 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import turtlelab.join.auto.AutoKeys;
-import turtlelab.join.auto.MemberTracker.Observation;
-import turtlelab.join.auto.ObservedMember;
-import turtlelab.join.auto.StoredKey;
+import turtlelab.common.membership.auto.AutoKeys;
+import turtlelab.common.membership.auto.MemberTracker.Observation;
+import turtlelab.common.membership.auto.ObservedMember;
+import turtlelab.common.membership.auto.StoredKey;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.RaftStatus;
 import turtlelab.node.consensus.RaftStatus.PeerProgress;
 import turtlelab.node.state.MemberTable.MemberInfo;
 import turtlelab.node.state.StateView;
-import turtlelab.node.state.kv.KeyRange;
-import turtlelab.node.state.kv.KeyValue;
-import turtlelab.node.state.kv.KvResponse;
-import turtlelab.node.state.kv.KvResult;
-import turtlelab.node.state.kv.Operation;
-import turtlelab.node.state.kv.RangeOptions;
+import turtlelab.node.state.mvcc.KeyRange;
+import turtlelab.node.state.mvcc.KeyValue;
+import turtlelab.node.state.mvcc.KvResponse;
+import turtlelab.node.state.mvcc.KvResult;
+import turtlelab.node.state.mvcc.Operation;
+import turtlelab.node.state.mvcc.RangeOptions;
 
-/**
- * A view of the auto-cluster keys and the members, from this member's state and Raft status.
- */
+/** A view of the auto-cluster keys and the members, from this member's state and Raft status. */
 record ReconcilerView(StateView state, RaftStatus status) {
     private static final double CAUGHT_UP_RATIO = 0.9;
 
@@ -57,9 +55,7 @@ record ReconcilerView(StateView state, RaftStatus status) {
         return end;
     }
 
-    /**
- * All members, as this member sees them while it is leader.
- */
+    /** All members, as this member sees them while it is leader. */
     List<Observation> members() {
         return state.members().list().stream().map(this::observe).toList();
     }
@@ -70,15 +66,19 @@ record ReconcilerView(StateView state, RaftStatus status) {
         return new Observation(
                 member.id().value(),
                 member.peerUrls(),
-                self ? ObservedMember.Role.LEADER : member.learner() ? ObservedMember.Role.LEARNER : ObservedMember.Role.FOLLOWER,
+                self
+                        ? ObservedMember.Role.LEADER
+                        : member.learner()
+                                ? ObservedMember.Role.LEARNER
+                                : ObservedMember.Role.FOLLOWER,
                 member.started(),
                 self || isActive(progress, member.id()),
                 self || isCaughtUp(progress, member.id()));
     }
 
     /**
- * A new leader initially treats all peers as active; only a response in its own term counts.
- */
+     * A new leader initially treats all peers as active; only a response in its own term counts.
+     */
     private static boolean isActive(Map<MemberId, PeerProgress> progress, MemberId id) {
         var peer = progress.get(id);
         return peer != null && peer.recentlyActive() && peer.matchIndex() > 0;

@@ -1,6 +1,4 @@
-/**
- * The leader's side of automatic clustering: it nominates volunteers and removes members.
- */
+/** The leader's side of automatic clustering: it nominates volunteers and removes members. */
 @NullMarked
 package turtlelab.node.auto;
 

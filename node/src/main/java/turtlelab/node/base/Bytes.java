@@ -6,7 +6,11 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * An immutable sequence of bytes with equality and order by content (unsigned, as etcd orders keys). <p>{@link #wrap} takes ownership of its array, and callers of {@link #raw} must not modify the result. Both exist because a copy per hop would cost more than the consensus itself.
+ * An immutable sequence of bytes with equality and order by content (unsigned, as etcd orders
+ * keys).
+ *
+ * <p>{@link #wrap} takes ownership of its array, and callers of {@link #raw} must not modify the
+ * result. Both exist because a copy per hop would cost more than the consensus itself.
  */
 public final class Bytes implements Comparable<Bytes> {
     public static final Bytes EMPTY = new Bytes(new byte[0]);
@@ -22,9 +26,7 @@ public final class Bytes implements Comparable<Bytes> {
         return array.length == 0 ? EMPTY : new Bytes(array.clone());
     }
 
-    /**
- * Wraps the array without copying; the caller must not modify it afterwards.
- */
+    /** Wraps the array without copying; the caller must not modify it afterwards. */
     public static Bytes wrap(byte[] array) {
         return array.length == 0 ? EMPTY : new Bytes(array);
     }
@@ -34,9 +36,7 @@ public final class Bytes implements Comparable<Bytes> {
         return wrap(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /**
- * The eight bytes of a number, big-endian.
- */
+    /** The eight bytes of a number, big-endian. */
     public static Bytes of(long number) {
         return wrap(ByteBuffer.allocate(Long.BYTES).putLong(number).array());
     }
@@ -91,9 +91,7 @@ public final class Bytes implements Comparable<Bytes> {
         return Arrays.hashCode(raw);
     }
 
-    /**
- * The first bytes in hex, so that a long value is never logged in full.
- */
+    /** The first bytes in hex, so that a long value is never logged in full. */
     @Override
     public String toString() {
         var shown = HexFormat.of().formatHex(raw, 0, Math.min(raw.length, 16));

@@ -5,14 +5,13 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stack of resources that are closed in reverse order, also when opening fails half-way. The first failure is thrown, with later ones suppressed. Not thread-safe.
+ * A stack of resources that are closed in reverse order, also when opening fails half-way. The
+ * first failure is thrown, with later ones suppressed. Not thread-safe.
  */
 public final class Closer implements AutoCloseable {
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
 
-    /**
- * Registers a newly opened resource and returns it.
- */
+    /** Registers a newly opened resource and returns it. */
     public <T extends AutoCloseable> T add(T resource) {
         opened.push(resource);
         return resource;

@@ -7,9 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * A translator from file system failures to messages with the file, the reason and the fix.
- */
+/** A translator from file system failures to messages with the file, the reason and the fix. */
 public final class DiskErrors {
     private static final String RESTART_HINT =
             ", then start this node again: nothing that was acknowledged is lost";
@@ -17,7 +15,10 @@ public final class DiskErrors {
 
     private static final List<KnownError> KNOWN =
             List.of(
-                    new KnownError("No space left on device", "the disk is full", "free some space" + RESTART_HINT),
+                    new KnownError(
+                            "No space left on device",
+                            "the disk is full",
+                            "free some space" + RESTART_HINT),
                     new KnownError(
                             "Disk quota exceeded",
                             "the disk quota is used up",
@@ -33,13 +34,12 @@ public final class DiskErrors {
                     new KnownError(
                             "Input/output error",
                             "the disk is failing",
-                            "see `dmesg`; if starting this node again does not help, move it to another disk: remove the member and add it again"));
+                            "see `dmesg`; if starting this node again does not help, move it to"
+                                    + " another disk: remove the member and add it again"));
 
     private DiskErrors() {}
 
-    /**
- * An operating system error text, our explanation of it, and the fix.
- */
+    /** An operating system error text, our explanation of it, and the fix. */
     private record KnownError(String reason, String meaning, String advice) {
         boolean matches(Throwable failure) {
             return failure instanceof IOException
@@ -48,9 +48,10 @@ public final class DiskErrors {
     }
 
     /**
- * Describes the failure in one sentence; empty if it has another cause, such as a bug.
- * @param folder the node's data directory, for failures that name no file
- */
+     * Describes the failure in one sentence; empty if it has another cause, such as a bug.
+     *
+     * @param folder the node's data directory, for failures that name no file
+     */
     public static Optional<String> describe(Throwable failure, Path folder) {
         if (failure instanceof DataLossException) {
             return Optional.ofNullable(failure.getMessage());
@@ -68,9 +69,7 @@ public final class DiskErrors {
                                                 known.advice));
     }
 
-    /**
- * Adds the file name, which the operating system omits, to the failure.
- */
+    /** Adds the file name, which the operating system omits, to the failure. */
     public static IOException withFile(Path file, IOException failure) {
         if (failure.getClass() != IOException.class) {
             return failure; // A subclass carries more information, so keep it.
@@ -89,6 +88,7 @@ public final class DiskErrors {
     }
 
     private static Stream<Throwable> causes(Throwable failure) {
-        return Stream.iterate(failure, it -> it != null, Throwable::getCause).limit(MAX_CAUSE_DEPTH);
+        return Stream.iterate(failure, it -> it != null, Throwable::getCause)
+                .limit(MAX_CAUSE_DEPTH);
     }
 }

@@ -4,9 +4,7 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 
-/**
- * A histogram of durations with bucket bounds that double, like etcd's. Thread-safe.
- */
+/** A histogram of durations with bucket bounds that double, like etcd's. Thread-safe. */
 public final class DurationHistogram {
     private static final double NANOS_PER_SECOND = 1e9;
 
@@ -21,10 +19,11 @@ public final class DurationHistogram {
     }
 
     /**
- * Creates an empty histogram.
- * @param first the lowest bound, in seconds
- * @param doublings the number of finite bounds
- */
+     * Creates an empty histogram.
+     *
+     * @param first the lowest bound, in seconds
+     * @param doublings the number of finite bounds
+     */
     public static DurationHistogram from(double first, int doublings) {
         var bounds = new double[doublings + 1];
         Arrays.setAll(bounds, i -> first * (1L << i));
@@ -32,24 +31,18 @@ public final class DurationHistogram {
         return new DurationHistogram(bounds);
     }
 
-    /**
- * A histogram with etcd's disk buckets: a millisecond to eight seconds.
- */
+    /** A histogram with etcd's disk buckets: a millisecond to eight seconds. */
     public static DurationHistogram ofDisk() {
         return from(0.001, 14);
     }
 
-    /**
- * Records one duration.
- */
+    /** Records one duration. */
     public void add(long tookNanos) {
         count(tookNanos / NANOS_PER_SECOND);
         nanos.add(tookNanos);
     }
 
-    /**
- * Records a duration that could overflow a long in nanoseconds.
- */
+    /** Records a duration that could overflow a long in nanoseconds. */
     public void addSeconds(long tookSeconds) {
         count((double) tookSeconds);
         wholeSeconds.add(tookSeconds);
@@ -68,18 +61,14 @@ public final class DurationHistogram {
         return bounds.clone();
     }
 
-    /**
- * The count of each bucket, not cumulative.
- */
+    /** The count of each bucket, not cumulative. */
     public long[] counts() {
         var copy = new long[bounds.length];
         Arrays.setAll(copy, counts::get);
         return copy;
     }
 
-    /**
- * The sum of all durations, in seconds.
- */
+    /** The sum of all durations, in seconds. */
     public double seconds() {
         return wholeSeconds.sum() + nanos.sum() / NANOS_PER_SECOND;
     }

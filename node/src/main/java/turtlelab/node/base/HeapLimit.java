@@ -1,8 +1,6 @@
 package turtlelab.node.base;
 
-/**
- * The maximum heap of this process; every memory limit is a fraction of it.
- */
+/** The maximum heap of this process; every memory limit is a fraction of it. */
 public final class HeapLimit {
     private static final long BYTES = Runtime.getRuntime().maxMemory();
 
@@ -13,9 +11,7 @@ public final class HeapLimit {
         return BYTES;
     }
 
-    /**
- * The heap divided into this many parts, capped at a size beyond which more is useless.
- */
+    /** The heap divided into this many parts, capped at a size beyond which more is useless. */
     public static long part(int parts, long cap) {
         return Math.min(BYTES / parts, cap);
     }

@@ -1,46 +1,49 @@
 package turtlelab.node.base;
 
 /**
- * The heap's memory budgets, in one place so that they add up. Of 32 parts: <ul> <li>16 for the index of all keys. Writes beyond that are rejected, so that little else grows. <li>5 for responses, from when they are read until they are sent. <li>4 for requests, from their first bytes until they are applied: their commands are what consensus holds uncommitted, and what it gets from a leader ({@code RaftLimits}, {@code Inbox}). <li>2 for the newest log entries, kept for lagging members ({@code RaftLimits}). <li>2 for watches. <li>3 for the program itself, which takes 13 MB. </ul> <p>The state file's page cache takes two more parts, and uncommitted changes one, briefly three: no cluster fills all other budgets at the same time. <p>The process may use as much again off-heap: three quarters for long keys, the rest for socket and file buffers.
+ * The heap's memory budgets, in one place so that they add up. Of 32 parts:
+ *
+ * <ul>
+ *   <li>16 for the index of all keys. Writes beyond that are rejected, so that little else grows.
+ *   <li>5 for responses, from when they are read until they are sent.
+ *   <li>4 for requests, from their first bytes until they are applied: their commands are what
+ *       consensus holds uncommitted, and what it gets from a leader ({@code RaftLimits}, {@code
+ *       Inbox}).
+ *   <li>2 for the newest log entries, kept for lagging members ({@code RaftLimits}).
+ *   <li>2 for watches.
+ *   <li>3 for the program itself, which takes 13 MB.
+ * </ul>
+ *
+ * <p>The state file's page cache takes two more parts, and uncommitted changes one, briefly three:
+ * no cluster fills all other budgets at the same time.
+ *
+ * <p>The process may use as much again off-heap: three quarters for long keys, the rest for socket
+ * and file buffers.
  */
 public final class HeapShares {
-    /**
- * Beyond this the process would spend all its time in garbage collection.
- */
+    /** Beyond this the process would spend all its time in garbage collection. */
     public static final long KEYS = part(16);
 
-    /**
- * Long keys, stored off-heap.
- */
+    /** Long keys, stored off-heap. */
     public static final long OFF_HEAP_KEYS = part(24);
 
     public static final long RESPONSES = part(5);
 
-    /**
- * The largest single response; its text form takes more.
- */
+    /** The largest single response; its text form takes more. */
     public static final long MAX_RESPONSE = part(4);
 
-    /**
- * For large requests; small ones get the same again. More would only queue further on.
- */
+    /** For large requests; small ones get the same again. More would only queue further on. */
     public static final long REQUESTS = Math.min(part(2), 16 << 20);
 
-    /**
- * Long HTTP/1 request headers, which take several times their length while they are read.
- */
+    /** Long HTTP/1 request headers, which take several times their length while they are read. */
     public static final long HEADERS = Math.min(part(1) / 2, 4 << 20);
 
     public static final long WATCHES = part(2);
 
-    /**
- * The state file's page cache, in megabytes.
- */
+    /** The state file's page cache, in megabytes. */
     public static final int PAGES_MB = Math.toIntExact(Math.clamp(part(2) >> 20, 1, 16));
 
-    /**
- * Uncommitted state changes; writing them takes twice as much again.
- */
+    /** Uncommitted state changes; writing them takes twice as much again. */
     public static final long UNCOMMITTED = Math.min(part(1), 8 << 20);
 
     private static final int PARTS = 32;

@@ -4,11 +4,15 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Locale;
 import java.util.Set;
-import turtlelab.join.base.SocketUrl;
+import turtlelab.common.base.SocketUrl;
 
 /**
- * A URL as etcd accepts it: {@code http://host:port} and nothing more. Parsed and rejected exactly like Go's {@code net/url} and etcd's {@code types.NewURLs}, because member IDs derive from the text.
- * @param host as written, with brackets around an IPv6 address; may be empty. For a Unix socket it is the file name, and the port is 0
+ * A URL as etcd accepts it: {@code http://host:port} and nothing more. Parsed and rejected exactly
+ * like Go's {@code net/url} and etcd's {@code types.NewURLs}, because member IDs derive from the
+ * text.
+ *
+ * @param host as written, with brackets around an IPv6 address; may be empty. For a Unix socket it
+ *     is the file name, and the port is 0
  */
 public record HttpUrl(String scheme, String host, int port) implements Comparable<HttpUrl> {
     private static final Set<String> SCHEMES = Set.of("http", "https");
@@ -27,9 +31,10 @@ public record HttpUrl(String scheme, String host, int port) implements Comparabl
     }
 
     /**
- * Parses one URL, ignoring surrounding whitespace.
- * @throws IllegalArgumentException with etcd's text
- */
+     * Parses one URL, ignoring surrounding whitespace.
+     *
+     * @throws IllegalArgumentException with etcd's text
+     */
     public static HttpUrl parse(String given) {
         var text = given.strip();
         var end = text.indexOf(':');
@@ -71,9 +76,7 @@ public record HttpUrl(String scheme, String host, int port) implements Comparabl
         return !isSocketFile() && (bareHost().equals("0.0.0.0") || bareHost().equals("::"));
     }
 
-    /**
- * The socket address, with the host name resolved.
- */
+    /** The socket address, with the host name resolved. */
     public InetSocketAddress resolve() {
         return new InetSocketAddress(bareHost(), port);
     }
@@ -83,9 +86,7 @@ public record HttpUrl(String scheme, String host, int port) implements Comparabl
         return isSocketFile() ? new SocketUrl(scheme, host).address() : resolve();
     }
 
-    /**
- * The socket address, without resolving the host name.
- */
+    /** The socket address, without resolving the host name. */
     public InetSocketAddress unresolved() {
         return InetSocketAddress.createUnresolved(bareHost(), port);
     }
@@ -100,9 +101,7 @@ public record HttpUrl(String scheme, String host, int port) implements Comparabl
         return scheme + "://" + host + (isSocketFile() ? "" : ":" + port);
     }
 
-    /**
- * The text before the first colon, unless that colon is in a path.
- */
+    /** The text before the first colon, unless that colon is in a path. */
     private static String scheme(String text, String start) {
         if (start.isEmpty()) {
             throw parseError(text, "missing protocol scheme");

@@ -2,9 +2,7 @@ package turtlelab.node.base;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/**
- * A monotonic counter that any thread may update and read without blocking.
- */
+/** A monotonic counter that any thread may update and read without blocking. */
 public final class LongCounter {
     private final LongAdder sum = new LongAdder();
 

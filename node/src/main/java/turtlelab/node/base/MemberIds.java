@@ -7,7 +7,8 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
 
 /**
- * The derivation of IDs by etcd's formula: the first eight bytes of a SHA-1. The name is not part of it, so nodes with the same URLs and token agree without communicating.
+ * The derivation of IDs by etcd's formula: the first eight bytes of a SHA-1. The name is not part
+ * of it, so nodes with the same URLs and token agree without communicating.
  */
 public final class MemberIds {
     private MemberIds() {}
@@ -17,9 +18,7 @@ public final class MemberIds {
         return new MemberId(digest(String.join("", peerUrls.texts()) + token));
     }
 
-    /**
- * The ID of a member that is added at this time; the token is not part of it.
- */
+    /** The ID of a member that is added at this time; the token is not part of it. */
     public static MemberId forAdd(UrlSet peerUrls, long unixSeconds) {
         return new MemberId(digest(String.join("", peerUrls.texts()) + unixSeconds));
     }

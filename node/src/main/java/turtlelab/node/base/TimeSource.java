@@ -3,9 +3,7 @@ package turtlelab.node.base;
 import java.time.Duration;
 import java.time.Instant;
 
-/**
- * A source of monotonic and wall-clock time: the system's in production, manual in tests.
- */
+/** A source of monotonic and wall-clock time: the system's in production, manual in tests. */
 public interface TimeSource {
     /** The machine's clocks. */
     TimeSource SYSTEM =
@@ -28,15 +26,14 @@ public interface TimeSource {
     Instant now();
 
     /**
- * The clock for Raft ticks, leases and request deadlines. It is this one, unless a lab can slow it down; sockets and disks never use it.
- */
+     * The clock for Raft ticks, leases and request deadlines. It is this one, unless a lab can slow
+     * it down; sockets and disks never use it.
+     */
     default TimeSource ofCluster() {
         return this;
     }
 
-    /**
- * Whether the cluster's clock is currently slowed or paused.
- */
+    /** Whether the cluster's clock is currently slowed or paused. */
     default boolean isSlowed() {
         return false;
     }

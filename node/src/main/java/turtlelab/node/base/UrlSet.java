@@ -27,9 +27,10 @@ public record UrlSet(List<HttpUrl> urls) {
     }
 
     /**
- * As {@link #parse}, but also accepts Unix socket URLs.
- * @throws IllegalArgumentException with etcd's text
- */
+     * As {@link #parse}, but also accepts Unix socket URLs.
+     *
+     * @throws IllegalArgumentException with etcd's text
+     */
     public static UrlSet forClients(String commaSeparated) {
         return new UrlSet(
                 Arrays.stream(commaSeparated.split(",", -1)).map(HttpUrl::forClients).toList());

@@ -1,6 +1,4 @@
-/**
- * Basic interfaces and value types for all packages: bytes, IDs, time.
- */
+/** Basic interfaces and value types for all packages: bytes, IDs, time. */
 @NullMarked
 package turtlelab.node.base;
 

@@ -7,12 +7,11 @@ import java.nio.channels.FileChannel;
 import turtlelab.node.base.Bytes;
 
 /**
- * A reader that validates a bbolt file while reading it. Nested buckets are rejected: etcd has none. The caller keeps ownership of the channel.
+ * A reader that validates a bbolt file while reading it. Nested buckets are rejected: etcd has
+ * none. The caller keeps ownership of the channel.
  */
 public final class BoltFile {
-    /**
- * A bucket header: its root page, or 0 if its only leaf follows inline; and a sequence.
- */
+    /** A bucket header: its root page, or 0 if its only leaf follows inline; and a sequence. */
     static final int BUCKET_HEADER = 16;
 
     private final FileChannel file;
@@ -23,17 +22,16 @@ public final class BoltFile {
         this.meta = meta;
     }
 
-    /**
- * Whether these first bytes of a file have bbolt's magic number.
- */
+    /** Whether these first bytes of a file have bbolt's magic number. */
     public static boolean hasMagic(Bytes front) {
         return BoltMeta.hasMagic(front.asByteBuffer());
     }
 
     /**
- * Reads the two meta pages.
- * @throws CorruptBoltException when they are corrupt, or the file is shorter than they state
- */
+     * Reads the two meta pages.
+     *
+     * @throws CorruptBoltException when they are corrupt, or the file is shorter than they state
+     */
     public static BoltFile open(FileChannel file) throws IOException {
         var meta = newest(file);
         if (meta.pages() < 0 || meta.pages() > Integer.MAX_VALUE) {
@@ -42,15 +40,15 @@ public final class BoltFile {
         var opened = new BoltFile(file, meta);
         if (file.size() < opened.size()) {
             throw new CorruptBoltException(
-                    "it is truncated after %d of %d bytes"
-                            .formatted(file.size(), opened.size()));
+                    "it is truncated after %d of %d bytes".formatted(file.size(), opened.size()));
         }
         return opened;
     }
 
     /**
- * Requires both meta pages: bbolt falls back to the other one, which may silently be older data.
- */
+     * Requires both meta pages: bbolt falls back to the other one, which may silently be older
+     * data.
+     */
     private static BoltMeta newest(FileChannel file) throws IOException {
         var first = BoltMeta.read(0, BoltPageReader.read(file, 0, BoltMeta.BYTES));
         var second = BoltMeta.read(1, BoltPageReader.read(file, first.pageSize(), BoltMeta.BYTES));
@@ -65,17 +63,16 @@ public final class BoltFile {
         return meta.pages() * meta.pageSize();
     }
 
-    /**
- * Whether the file was written to since it was opened; pages may then have been reused.
- */
+    /** Whether the file was written to since it was opened; pages may then have been reused. */
     public boolean hasChanged() throws IOException {
         return !newest(file).equals(meta);
     }
 
     /**
- * Passes all content to the sink.
- * @throws CorruptBoltException at the first corrupt page, possibly after partial output
- */
+     * Passes all content to the sink.
+     *
+     * @throws CorruptBoltException at the first corrupt page, possibly after partial output
+     */
     public void read(BoltSink sink) throws IOException {
         var pageReader = new BoltPageReader(file, meta);
         BoltTreeWalker.Visitor buckets =
@@ -84,7 +81,8 @@ public final class BoltFile {
                         throw new CorruptBoltException("an entry is outside of all buckets");
                     }
                     sink.bucket(name);
-                    new BoltTreeWalker(pageReader, entries(sink)).from(root(pageReader, value.asByteBuffer()));
+                    new BoltTreeWalker(pageReader, entries(sink))
+                            .from(root(pageReader, value.asByteBuffer()));
                 };
         new BoltTreeWalker(pageReader, buckets).from(pageReader.load(meta.root()));
         pageReader.checkFreeList();

@@ -5,6 +5,7 @@ import java.nio.ByteOrder;
 
 /**
  * One of a file's two meta pages; the one with the newer transaction is valid.
+ *
  * @param root the page of the tree whose entries are the buckets
  * @param freeList the page that lists unused pages; {@link #NO_FREE_LIST} where none is kept
  * @param pages how many the database has; the file may be longer
@@ -12,9 +13,7 @@ import java.nio.ByteOrder;
 record BoltMeta(int pageSize, long root, long freeList, long pages, long transaction) {
     static final long NO_FREE_LIST = -1;
 
-    /**
- * The size including the page header.
- */
+    /** The size including the page header. */
     static final int BYTES = 80;
 
     private static final int MAGIC = 0xED0CDAED;
@@ -40,7 +39,8 @@ record BoltMeta(int pageSize, long root, long freeList, long pages, long transac
             throw new CorruptBoltException("page " + id + " has the unknown version " + version);
         }
         if (pageSize < MIN_PAGE_SIZE || pageSize > MAX_PAGE_SIZE) {
-            throw new CorruptBoltException("page " + id + " has a page size of " + pageSize + " bytes");
+            throw new CorruptBoltException(
+                    "page " + id + " has a page size of " + pageSize + " bytes");
         }
         page.getInt(); // flags
         var root = page.getLong();
@@ -48,9 +48,7 @@ record BoltMeta(int pageSize, long root, long freeList, long pages, long transac
         return new BoltMeta(pageSize, root, page.getLong(), page.getLong(), page.getLong());
     }
 
-    /**
- * Encodes it as the page with this ID.
- */
+    /** Encodes it as the page with this ID. */
     ByteBuffer page(int id) {
         var page = BoltPage.blank(id, BoltPage.META, 0, 1);
         page.putInt(MAGIC).putInt(VERSION).putInt(pageSize).putInt(0).putLong(root).putLong(0);
@@ -58,9 +56,7 @@ record BoltMeta(int pageSize, long root, long freeList, long pages, long transac
         return page.putLong(checksum(page)).clear();
     }
 
-    /**
- * FNV-1a of the bytes between the page header and the checksum.
- */
+    /** FNV-1a of the bytes between the page header and the checksum. */
     private static long checksum(ByteBuffer page) {
         var sum = FNV_START;
         for (int at = BoltPage.HEADER; at < CHECKSUM_AT; at++) {

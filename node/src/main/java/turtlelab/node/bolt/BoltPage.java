@@ -6,7 +6,10 @@ import java.nio.ByteOrder;
 import turtlelab.node.base.Bytes;
 
 /**
- * A B+ tree node: one page and its overflow pages. Its header has the ID (8 bytes), type (2), element count (2) and overflow count (4). The elements follow, then their keys and values, all little-endian. A leaf element is flags, key offset, key length and value length (4 each); a branch element is key offset, key length (4 each) and a page ID (8).
+ * A B+ tree node: one page and its overflow pages. Its header has the ID (8 bytes), type (2),
+ * element count (2) and overflow count (4). The elements follow, then their keys and values, all
+ * little-endian. A leaf element is flags, key offset, key length and value length (4 each); a
+ * branch element is key offset, key length (4 each) and a page ID (8).
  */
 final class BoltPage {
     static final int HEADER = 16;
@@ -16,19 +19,13 @@ final class BoltPage {
     static final short META = 4;
     static final short FREE_LIST = 16;
 
-    /**
- * The flag of a leaf element whose value is a bucket.
- */
+    /** The flag of a leaf element whose value is a bucket. */
     static final int BUCKET = 1;
 
-    /**
- * The page size for writing; files that are read may have any.
- */
+    /** The page size for writing; files that are read may have any. */
     static final int SIZE = 4096;
 
-    /**
- * The limit for a key or value: far above etcd's, and still within a small heap.
- */
+    /** The limit for a key or value: far above etcd's, and still within a small heap. */
     private static final int MAX_ENTRY_BYTES = 64 << 20;
 
     private final String name;
@@ -36,17 +33,16 @@ final class BoltPage {
     private final ByteBuffer front;
     private final TailReader tail;
 
-    /**
- * A reader for the unbuffered part of a long node; returns an array of exactly that length.
- */
+    /** A reader for the unbuffered part of a long node; returns an array of exactly that length. */
     interface TailReader {
         ByteBuffer read(long offset, int length) throws IOException;
     }
 
     /**
- * A node of which only the front need be in memory.
- * @param name for error messages
- */
+     * A node of which only the front need be in memory.
+     *
+     * @param name for error messages
+     */
     BoltPage(String name, long length, ByteBuffer front, TailReader tail) {
         this.name = name;
         this.length = length;
@@ -54,9 +50,7 @@ final class BoltPage {
         this.tail = tail;
     }
 
-    /**
- * The leaf of a small bucket, stored inline in the bucket's entry.
- */
+    /** The leaf of a small bucket, stored inline in the bucket's entry. */
     static BoltPage inline(String name, ByteBuffer all) throws CorruptBoltException {
         if (all.limit() < HEADER) {
             throw new CorruptBoltException(name + " is too short");
@@ -64,9 +58,7 @@ final class BoltPage {
         return new BoltPage(name, all.limit(), all, (_, _) -> all);
     }
 
-    /**
- * Allocates pages and writes their header.
- */
+    /** Allocates pages and writes their header. */
     static ByteBuffer blank(long id, short kind, int count, int pages) {
         var page = ByteBuffer.allocate(pages * SIZE).order(ByteOrder.LITTLE_ENDIAN);
         return page.putLong(id).putShort(kind).putShort((short) count).putInt(pages - 1);
@@ -80,9 +72,7 @@ final class BoltPage {
         return Short.toUnsignedInt(front.getShort(Long.BYTES + Short.BYTES));
     }
 
-    /**
- * Reads an unsigned 32-bit integer.
- */
+    /** Reads an unsigned 32-bit integer. */
     long uint32(long offset) throws IOException {
         return Integer.toUnsignedLong(part(offset, Integer.BYTES).getInt());
     }

@@ -7,7 +7,8 @@ import java.nio.channels.FileChannel;
 import java.util.BitSet;
 
 /**
- * A reader of a file's pages for one traversal. Each page is returned only once, which prevents cycles at a cost of one bit per page.
+ * A reader of a file's pages for one traversal. Each page is returned only once, which prevents
+ * cycles at a cost of one bit per page.
  */
 final class BoltPageReader {
     private static final int FIRST = 2;
@@ -15,9 +16,7 @@ final class BoltPageReader {
     private static final int COUNT_AT = 10;
     private static final int OVERFLOW_AT = 12;
 
-    /**
- * A free list with this count or more stores the real count in its first element.
- */
+    /** A free list with this count or more stores the real count in its first element. */
     private static final int COUNT_OVERFLOW = 0xffff;
 
     private final FileChannel file;
@@ -29,9 +28,7 @@ final class BoltPageReader {
         this.meta = meta;
     }
 
-    /**
- * Reads this many bytes at a position in the file.
- */
+    /** Reads this many bytes at a position in the file. */
     static ByteBuffer read(FileChannel file, long position, int count) throws IOException {
         var bytes = ByteBuffer.allocate(count).order(ByteOrder.LITTLE_ENDIAN);
         while (bytes.hasRemaining()) {
@@ -68,9 +65,7 @@ final class BoltPageReader {
                 (offset, count) -> read(file, start + offset, count));
     }
 
-    /**
- * After the traversal, checks that the free list, if any, has exactly the unvisited pages.
- */
+    /** After the traversal, checks that the free list, if any, has exactly the unvisited pages. */
     void checkFreeList() throws IOException {
         if (meta.freeList() == BoltMeta.NO_FREE_LIST) {
             return;
@@ -85,13 +80,15 @@ final class BoltPageReader {
             claim(list.int64(BoltPage.HEADER + (first + i) * Long.BYTES));
         }
         if (visited.nextClearBit(FIRST) < meta.pages()) {
-            throw new CorruptBoltException("page " + visited.nextClearBit(FIRST) + " is neither used nor free");
+            throw new CorruptBoltException(
+                    "page " + visited.nextClearBit(FIRST) + " is neither used nor free");
         }
     }
 
     private void claim(long id) throws CorruptBoltException {
         if (id < FIRST || id >= meta.pages()) {
-            throw new CorruptBoltException("it points at page %d, and has %d pages".formatted(id, meta.pages()));
+            throw new CorruptBoltException(
+                    "it points at page %d, and has %d pages".formatted(id, meta.pages()));
         }
         if (visited.get((int) id)) {
             throw new CorruptBoltException("page " + id + " is reached twice");

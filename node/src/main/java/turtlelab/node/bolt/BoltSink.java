@@ -11,9 +11,7 @@ public interface BoltSink {
 
     void entry(Bytes key, Bytes value) throws IOException;
 
-    /**
- * The same, for a sink that can avoid a copy.
- */
+    /** The same, for a sink that can avoid a copy. */
     default void entry(Bytes key, BoltValue value) throws IOException {
         entry(key, value.encoded());
     }

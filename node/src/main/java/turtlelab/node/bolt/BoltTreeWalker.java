@@ -3,13 +3,9 @@ package turtlelab.node.bolt;
 import java.io.IOException;
 import turtlelab.node.base.Bytes;
 
-/**
- * An in-order traversal of one B+ tree that rejects any structure that would mislead a search.
- */
+/** An in-order traversal of one B+ tree that rejects any structure that would mislead a search. */
 final class BoltTreeWalker {
-    /**
- * No real tree is half as deep; the limit protects the stack.
- */
+    /** No real tree is half as deep; the limit protects the stack. */
     private static final int MAX_DEPTH = 64;
 
     private final BoltPageReader pageReader;
@@ -17,9 +13,7 @@ final class BoltTreeWalker {
     private Bytes last = Bytes.EMPTY;
     private Bytes lowest = Bytes.EMPTY;
 
-    /**
- * A receiver of the tree's entries.
- */
+    /** A receiver of the tree's entries. */
     interface Visitor {
         void visit(Bytes key, Bytes value, boolean isBucket) throws IOException;
     }
@@ -70,9 +64,7 @@ final class BoltTreeWalker {
         }
     }
 
-    /**
- * Checks that a key is above all earlier ones, and not below its parent branches' keys.
- */
+    /** Checks that a key is above all earlier ones, and not below its parent branches' keys. */
     private Bytes inOrder(BoltPage page, Bytes key) throws CorruptBoltException {
         if (key.compareTo(last) <= 0 || key.compareTo(lowest) < 0) {
             throw page.damaged("has keys out of order");

@@ -12,14 +12,10 @@ import turtlelab.node.base.Bytes;
  * becomes an element of the level above; so only one node of each level is in memory.
  */
 final class BoltTreeWriter {
-    /**
- * A node gets overflow pages while more than one part in this many would stay empty.
- */
+    /** A node gets overflow pages while more than one part in this many would stay empty. */
     private static final int WASTE_DIVISOR = 8;
 
-    /**
- * bbolt panics when it rebalances below a branch that has a single child.
- */
+    /** bbolt panics when it rebalances below a branch that has a single child. */
     private static final int MIN_CHILDREN = 2;
 
     private static final BoltValue NO_VALUE = new BoltValue.Encoded(Bytes.EMPTY);
@@ -31,19 +27,15 @@ final class BoltTreeWriter {
     private int bytes = BoltPage.HEADER;
     private @Nullable BoltTreeWriter above;
 
-    /**
- * An allocator of pages for nodes.
- */
+    /** An allocator of pages for nodes. */
     interface Allocator {
         /**
- * Allocates the next pages, which are encoded only if needed; returns the first one's ID.
- */
+         * Allocates the next pages, which are encoded only if needed; returns the first one's ID.
+         */
         long put(int pages, Node content) throws IOException;
     }
 
-    /**
- * An encoder of a node's pages, called once their ID is known.
- */
+    /** An encoder of a node's pages, called once their ID is known. */
     interface Node {
         ByteBuffer at(long id) throws IOException;
     }
@@ -72,16 +64,12 @@ final class BoltTreeWriter {
         add(new Element(key, value, 0));
     }
 
-    /**
- * Writes what is left; returns the ID of the root page.
- */
+    /** Writes what is left; returns the ID of the root page. */
     long finish() throws IOException {
         return above == null ? write(pending) : flush(pending).finish();
     }
 
-    /**
- * A branch holds its last child back, so that the next branch has at least two.
- */
+    /** A branch holds its last child back, so that the next branch has at least two. */
     private void add(Element element) throws IOException {
         var isLeaf = kind == BoltPage.LEAF;
         if (pending.size() > (isLeaf ? 0 : MIN_CHILDREN) && isFullFor(element)) {
@@ -110,7 +98,8 @@ final class BoltTreeWriter {
 
     private long write(List<Element> node) throws IOException {
         var pages = Math.ceilDiv(bytes(node), BoltPage.SIZE);
-        return allocator.put(pages, id -> filled(BoltPage.blank(id, kind, node.size(), pages), node));
+        return allocator.put(
+                pages, id -> filled(BoltPage.blank(id, kind, node.size(), pages), node));
     }
 
     private ByteBuffer filled(ByteBuffer page, List<Element> node) throws IOException {

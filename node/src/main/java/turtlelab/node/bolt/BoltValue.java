@@ -4,15 +4,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import turtlelab.node.base.Bytes;
 
-/**
- * An entry's value, encoded lazily: computing a file's layout needs only its length.
- */
+/** An entry's value, encoded lazily: computing a file's layout needs only its length. */
 public interface BoltValue {
     int length();
 
-    /**
- * Writes {@link #length} bytes to the page.
- */
+    /** Writes {@link #length} bytes to the page. */
     void putInto(ByteBuffer page) throws IOException;
 
     default Bytes encoded() throws IOException {
@@ -21,9 +17,7 @@ public interface BoltValue {
         return Bytes.wrap(bytes.array());
     }
 
-    /**
- * A value that is already encoded.
- */
+    /** A value that is already encoded. */
     record Encoded(Bytes bytes) implements BoltValue {
         @Override
         public int length() {

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
 
 /**
- * A sequential writer of a bbolt file, so that it can be streamed. The first pages refer to the last ones, so a first pass computes the layout without producing any bytes.
+ * A sequential writer of a bbolt file, so that it can be streamed. The first pages refer to the
+ * last ones, so a first pass computes the layout without producing any bytes.
  */
 public final class BoltWriter {
     private static final int FREE_LIST = 2;
@@ -16,23 +17,17 @@ public final class BoltWriter {
     private final long root;
     private final long pages;
 
-    /**
- * The file's content; it must produce the same entries on each call.
- */
+    /** The file's content; it must produce the same entries on each call. */
     public interface Content {
         void writeTo(BoltSink sink) throws IOException;
     }
 
-    /**
- * A receiver of the file's bytes.
- */
+    /** A receiver of the file's bytes. */
     public interface Output {
         void write(ByteBuffer pages) throws IOException;
     }
 
-    /**
- * Computes the layout, which is slow: it iterates over all content once.
- */
+    /** Computes the layout, which is slow: it iterates over all content once. */
     public BoltWriter(Content content) throws IOException {
         var layout = new Pass(null);
         this.content = content;
@@ -56,9 +51,7 @@ public final class BoltWriter {
         }
     }
 
-    /**
- * One pass over the content; without an output it only counts pages.
- */
+    /** One pass over the content; without an output it only counts pages. */
     private static final class Pass implements BoltSink, BoltTreeWriter.Allocator {
         private final @Nullable Output output;
         private final BoltTreeWriter buckets = new BoltTreeWriter(this, BoltPage.BUCKET);
@@ -70,9 +63,7 @@ public final class BoltWriter {
             this.output = output;
         }
 
-        /**
- * Returns the ID of the root page.
- */
+        /** Returns the ID of the root page. */
         long run(Content content) throws IOException {
             content.writeTo(this);
             finishBucket();
@@ -108,7 +99,8 @@ public final class BoltWriter {
 
         private void finishBucket() throws IOException {
             if (!name.isEmpty()) {
-                var header = ByteBuffer.allocate(BoltFile.BUCKET_HEADER).order(ByteOrder.LITTLE_ENDIAN);
+                var header =
+                        ByteBuffer.allocate(BoltFile.BUCKET_HEADER).order(ByteOrder.LITTLE_ENDIAN);
                 header.putLong(entries.finish());
                 buckets.add(name, new BoltValue.Encoded(Bytes.wrap(header.array())));
             }

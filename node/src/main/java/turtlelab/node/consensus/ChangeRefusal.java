@@ -1,8 +1,6 @@
 package turtlelab.node.consensus;
 
-/**
- * The reason why a membership change is invalid for the current membership; decided on apply.
- */
+/** The reason why a membership change is invalid for the current membership; decided on apply. */
 public enum ChangeRefusal {
     MEMBER_EXISTS,
     MEMBER_REMOVED,

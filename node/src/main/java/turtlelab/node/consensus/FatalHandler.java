@@ -1,17 +1,14 @@
 package turtlelab.node.consensus;
 
 /**
- * A handler that stops the node. Called at most once, on any engine thread; nothing is acknowledged afterwards.
+ * A handler that stops the node. Called at most once, on any engine thread; nothing is acknowledged
+ * afterwards.
  */
 public interface FatalHandler {
-    /**
- * Reports a disk failure or a bug: continuing could lose acknowledged writes.
- */
+    /** Reports a disk failure or a bug: continuing could lose acknowledged writes. */
     void failed(String what, Throwable cause);
 
-    /**
- * Reports that this member was permanently removed from the cluster.
- */
+    /** Reports that this member was permanently removed from the cluster. */
     void removed();
 
     /**

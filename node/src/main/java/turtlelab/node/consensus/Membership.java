@@ -11,7 +11,8 @@ import java.util.TreeMap;
 import turtlelab.node.base.MemberId;
 
 /**
- * The cluster's members as of one applied index, by ascending ID, and the removed IDs, which may never return. Immutable; {@link #after} returns the next one.
+ * The cluster's members as of one applied index, by ascending ID, and the removed IDs, which may
+ * never return. Immutable; {@link #after} returns the next one.
  */
 public record Membership(SortedMap<MemberId, Peer> members, Set<MemberId> removed) {
     public static final Membership EMPTY = new Membership(new TreeMap<>(), Set.of());
@@ -25,9 +26,7 @@ public record Membership(SortedMap<MemberId, Peer> members, Set<MemberId> remove
         return members.values();
     }
 
-    /**
- * The IDs of the voting members, ascending.
- */
+    /** The IDs of the voting members, ascending. */
     public List<MemberId> voters() {
         return members.values().stream().filter(Peer::voter).map(Peer::id).toList();
     }

@@ -5,6 +5,7 @@ import turtlelab.node.base.MemberId;
 
 /**
  * One node's view of itself and the cluster at one moment.
+ *
  * @param leader {@link MemberId#NONE} when none is known
  * @param membership as of the applied index
  * @param progress on the leader, the progress of each other member; empty elsewhere
@@ -21,10 +22,11 @@ public record RaftStatus(
         Map<MemberId, PeerProgress> progress) {
 
     /**
- * The leader's view of one follower.
- * @param matchIndex last index known to be in the follower's log
- * @param recentlyActive whether it responded within the last election timeout
- */
+     * The leader's view of one follower.
+     *
+     * @param matchIndex last index known to be in the follower's log
+     * @param recentlyActive whether it responded within the last election timeout
+     */
     public record PeerProgress(long matchIndex, boolean recentlyActive, boolean needsSnapshot) {}
 
     public boolean hasLeader() {

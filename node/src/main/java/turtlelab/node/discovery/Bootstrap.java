@@ -10,15 +10,16 @@ import turtlelab.node.base.MemberIds;
 import turtlelab.node.base.QuotationMarks;
 import turtlelab.node.base.UrlSet;
 import turtlelab.node.consensus.Peer;
-import turtlelab.node.discovery.BootstrapDecision.NewCluster;
 import turtlelab.node.discovery.BootstrapDecision.Join;
+import turtlelab.node.discovery.BootstrapDecision.NewCluster;
 import turtlelab.node.discovery.BootstrapDecision.Refused;
 import turtlelab.node.discovery.BootstrapDecision.Restart;
 import turtlelab.node.discovery.RemoteCluster.ClusterInfo;
 import turtlelab.node.state.MemberTable.MemberInfo;
 
 /**
- * The bootstrap checks that decide how a node starts, in etcd's order. Their only I/O is querying running members and the resolver.
+ * The bootstrap checks that decide how a node starts, in etcd's order. Their only I/O is querying
+ * running members and the resolver.
  */
 public final class Bootstrap {
     private final RemoteCluster remote;
@@ -30,9 +31,10 @@ public final class Bootstrap {
     }
 
     /**
- * Decides how to start.
- * @param stored the identity from an earlier start, which overrides the flags
- */
+     * Decides how to start.
+     *
+     * @param stored the identity from an earlier start, which overrides the flags
+     */
     public BootstrapDecision decide(BootstrapFlags flags, Optional<NodeIdentity> stored) {
         if (stored.isPresent()) {
             return new Restart(stored.get());
@@ -102,16 +104,16 @@ public final class Bootstrap {
                         });
         initialMembers.sort((a, b) -> a.id().compareTo(b.id()));
         var self = ids.getOrDefault(flags.name(), MemberId.NONE);
-        if (remote.fetchFirst(others(flags, cluster)).filter(it -> it.hasStarted(self)).isPresent()) {
+        if (remote.fetchFirst(others(flags, cluster))
+                .filter(it -> it.hasStarted(self))
+                .isPresent()) {
             return new Refused(alreadyBootstrapped(self, flags));
         }
         var id = MemberIds.cluster(ids.values());
         return new NewCluster(new NodeIdentity(id, self, flags.name(), initialMembers));
     }
 
-    /**
- * Rule 18: a wiped node must not vote under its old identity.
- */
+    /** Rule 18: a wiped node must not vote under its old identity. */
     private static String alreadyBootstrapped(MemberId self, BootstrapFlags flags) {
         return """
         member %1$s has already been bootstrapped
@@ -138,8 +140,10 @@ public final class Bootstrap {
     }
 
     /**
- * Queries all members, since the first to respond may not have applied the member add yet. One that matches the list may also be stale, so this node is rejected if any member has seen it run.
- */
+     * Queries all members, since the first to respond may not have applied the member add yet. One
+     * that matches the list may also be stale, so this node is rejected if any member has seen it
+     * run.
+     */
     private Optional<BootstrapDecision> joinViaAnyMember(
             BootstrapFlags flags, InitialCluster cluster) {
         var infos = remote.fetchAll(others(flags, cluster));
@@ -158,7 +162,9 @@ public final class Bootstrap {
 
     private static String noResponse(List<HttpUrl> others) {
         var urls = String.join(", ", others.stream().map(HttpUrl::toString).toList());
-        return (urls.isEmpty() ? "--initial-cluster lists no other member" : "no response from " + urls)
+        return (urls.isEmpty()
+                        ? "--initial-cluster lists no other member"
+                        : "no response from " + urls)
                 + " (cannot fetch cluster info from peer urls: could not retrieve cluster"
                 + " information from the given URLs)";
     }
@@ -174,11 +180,10 @@ public final class Bootstrap {
                 : new Refused(alreadyBootstrapped(self.id(), flags));
     }
 
-    /**
- * Names must be unique, because member lists merge entries with the same name.
- */
+    /** Names must be unique, because member lists merge entries with the same name. */
     private static String nameTaken(String name, MemberId other) {
-        return ("the name %1$s belongs to member %2$s: start with another --name, or first run `etcdctl member remove %2$s` against another member")
+        return ("the name %1$s belongs to member %2$s: start with another --name, or first run"
+                        + " `etcdctl member remove %2$s` against another member")
                 .formatted(name, other.hex());
     }
 

@@ -10,9 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import turtlelab.node.base.DirectoryLock;
 
-/**
- * A node's data directory. It is accessible only to its owner, and locked while open.
- */
+/** A node's data directory. It is accessible only to its owner, and locked while open. */
 public final class DataDir implements AutoCloseable {
     private static final Set<PosixFilePermission> OWNER_ONLY =
             PosixFilePermissions.fromString("rwx------");
@@ -30,9 +28,7 @@ public final class DataDir implements AutoCloseable {
         this.lock = lock;
     }
 
-    /**
- * An exception for a directory that cannot be used, with a message for the user.
- */
+    /** An exception for a directory that cannot be used, with a message for the user. */
     public static final class UnusableException extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -42,9 +38,10 @@ public final class DataDir implements AutoCloseable {
     }
 
     /**
- * Creates the directory if needed, restricts it to its owner, and locks it.
- * @throws UnusableException if another process uses it, it is a file, or it is etcd's
- */
+     * Creates the directory if needed, restricts it to its owner, and locks it.
+     *
+     * @throws UnusableException if another process uses it, it is a file, or it is etcd's
+     */
     public static DataDir open(Path path) throws IOException {
         var member = path.resolve("member");
         if (Files.exists(path) && !Files.isDirectory(path)) {
@@ -70,9 +67,7 @@ public final class DataDir implements AutoCloseable {
         return new DataDir(path, lock.get());
     }
 
-    /**
- * Rejects a data dir of etcd, before anything in it is changed.
- */
+    /** Rejects a data dir of etcd, before anything in it is changed. */
     private static void rejectEtcdDataDir(Path path, Path member) throws UnusableException {
         var database = member.resolve("snap").resolve("db");
         if (Files.exists(database) && !Files.exists(member.resolve("state.mv"))) {
@@ -85,8 +80,9 @@ public final class DataDir implements AutoCloseable {
     }
 
     /**
- * etcd would treat this WAL as its own damaged one, which newer versions repair by truncating it. A file where etcd expects a directory makes it fail first.
- */
+     * etcd would treat this WAL as its own damaged one, which newer versions repair by truncating
+     * it. A file where etcd expects a directory makes it fail first.
+     */
     private static void keepEtcdOut(Path member) {
         try {
             Files.writeString(member.resolve("snap"), NOT_FOR_ETCD, StandardOpenOption.CREATE_NEW);
@@ -104,16 +100,12 @@ public final class DataDir implements AutoCloseable {
         return path.resolve("member");
     }
 
-    /**
- * The identity stored at the first start.
- */
+    /** The identity stored at the first start. */
     public Optional<NodeIdentity> identity() throws IOException {
         return IdentityFile.read(member().resolve("identity"));
     }
 
-    /**
- * Stores the node's permanent identity; durable on return.
- */
+    /** Stores the node's permanent identity; durable on return. */
     public void writeIdentity(NodeIdentity identity) throws IOException {
         IdentityFile.write(member().resolve("identity"), identity);
         keepEtcdOut(member());

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 import turtlelab.node.base.ClusterId;
 import turtlelab.node.base.DataLossException;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.log.Wal;
+import turtlelab.node.consensus.wal.Wal;
 import turtlelab.node.storage.Provenance;
 import turtlelab.node.storage.Storage;
 
@@ -64,7 +64,8 @@ public final class DataDirValidator {
         checkComplete(state);
         if (forced || state.provenance().isEmpty()) {
             state.setProvenance(
-                    new Provenance(identity.cluster(), identity.member(), state.metadata().index()));
+                    new Provenance(
+                            identity.cluster(), identity.member(), state.metadata().index()));
             state.commit(state.metadata());
             state.sync();
         }

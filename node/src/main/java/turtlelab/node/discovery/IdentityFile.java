@@ -55,9 +55,7 @@ final class IdentityFile {
         }
     }
 
-    /**
- * Reads the identity; empty if there is no file. Throws if the file is damaged.
- */
+    /** Reads the identity; empty if there is no file. Throws if the file is damaged. */
     static Optional<NodeIdentity> read(Path file) throws IOException {
         if (!Files.exists(file)) {
             return Optional.empty();

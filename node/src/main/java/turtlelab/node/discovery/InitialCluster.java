@@ -9,9 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import turtlelab.node.base.UrlSet;
 
-/**
- * The initial members by name, as listed by {@code --initial-cluster}.
- */
+/** The initial members by name, as listed by {@code --initial-cluster}. */
 public record InitialCluster(SortedMap<String, UrlSet> members) {
     /**
      * Reads {@code name=url,name=url,...}; a name may come several times.

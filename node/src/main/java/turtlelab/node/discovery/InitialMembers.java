@@ -1,16 +1,10 @@
 package turtlelab.node.discovery;
 
-/**
- * The result of discovering the initial members of a cluster.
- */
+/** The result of discovering the initial members of a cluster. */
 public sealed interface InitialMembers {
-    /**
- * The bootstrap flags, completed with the discovered members.
- */
+    /** The bootstrap flags, completed with the discovered members. */
     record Known(BootstrapFlags flags) implements InitialMembers {}
 
-    /**
- * The node cannot start; the reason may have several lines.
- */
+    /** The node cannot start; the reason may have several lines. */
     record Refused(String reason) implements InitialMembers {}
 }

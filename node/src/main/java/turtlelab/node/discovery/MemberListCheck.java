@@ -13,6 +13,7 @@ import turtlelab.node.state.MemberTable.MemberInfo;
 
 /**
  * A comparison, by peer URL, of a running cluster's members with a joining node's member list.
+ *
  * @param listed matched members, by their name in the list
  * @param unlisted members missing from the list
  * @param nonMembers list entries that are not members
@@ -20,7 +21,8 @@ import turtlelab.node.state.MemberTable.MemberInfo;
 record MemberListCheck(
         Map<String, MemberInfo> listed, List<MemberInfo> unlisted, Map<String, UrlSet> nonMembers) {
 
-    static MemberListCheck of(List<MemberInfo> members, InitialCluster list, UrlComparison comparison) {
+    static MemberListCheck of(
+            List<MemberInfo> members, InitialCluster list, UrlComparison comparison) {
         var check =
                 new MemberListCheck(
                         new HashMap<>(), new ArrayList<>(members), new TreeMap<>(list.members()));
@@ -49,9 +51,7 @@ record MemberListCheck(
         return Optional.ofNullable(listed.get(name)).orElseThrow();
     }
 
-    /**
- * Describes the mismatch in one line that ends with etcd's error; empty if there is none.
- */
+    /** Describes the mismatch in one line that ends with etcd's error; empty if there is none. */
     Optional<String> difference() {
         if (unlisted.isEmpty() && nonMembers.isEmpty()) {
             return Optional.empty();
@@ -74,9 +74,7 @@ record MemberListCheck(
                 : "lacks the member %s=%s".formatted(member.name(), urls);
     }
 
-    /**
- * Describes an extra entry, most likely caused by a missing {@code member add}.
- */
+    /** Describes an extra entry, most likely caused by a missing {@code member add}. */
     private String describeExtra(Map.Entry<String, UrlSet> extra) {
         var name = extra.getKey();
         var urls = extra.getValue();

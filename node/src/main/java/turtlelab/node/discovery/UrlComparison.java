@@ -6,9 +6,7 @@ import java.util.stream.Collectors;
 import turtlelab.node.base.HttpUrl;
 import turtlelab.node.base.UrlSet;
 
-/**
- * A comparison of two URL sets, as text or after resolving their hosts.
- */
+/** A comparison of two URL sets, as text or after resolving their hosts. */
 public final class UrlComparison {
     private final Resolver resolver;
 
@@ -16,19 +14,13 @@ public final class UrlComparison {
         this.resolver = resolver;
     }
 
-    /**
- * A host name resolver. It may block, and has its own deadline.
- */
+    /** A host name resolver. It may block, and has its own deadline. */
     public interface Resolver {
-        /**
- * Returns the host's first address, if any.
- */
+        /** Returns the host's first address, if any. */
         Optional<String> address(String host);
     }
 
-    /**
- * Returns etcd's message for the difference; empty if the sets are equivalent.
- */
+    /** Returns etcd's message for the difference; empty if the sets are equivalent. */
     public Optional<String> difference(UrlSet a, UrlSet b) {
         if (a.urls().size() != b.urls().size()) {
             return Optional.of("len(" + quoted(a) + ") != len(" + quoted(b) + ")");

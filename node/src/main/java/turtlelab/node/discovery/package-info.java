@@ -1,6 +1,4 @@
-/**
- * Cluster bootstrap: the initial members, the data dir and the decision on how a node starts.
- */
+/** Cluster bootstrap: the initial members, the data dir and the decision on how a node starts. */
 @NullMarked
 package turtlelab.node.discovery;
 

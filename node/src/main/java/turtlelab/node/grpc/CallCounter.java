@@ -5,9 +5,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 
-/**
- * The counters of one gRPC method: calls, messages and status codes. Thread-safe.
- */
+/** The counters of one gRPC method: calls, messages and status codes. Thread-safe. */
 public final class CallCounter {
     private final LongAdder started = new LongAdder();
     private final LongAdder received = new LongAdder();
@@ -25,59 +23,43 @@ public final class CallCounter {
         return started.sum();
     }
 
-    /**
- * Request messages received.
- */
+    /** Request messages received. */
     public long received() {
         return received.sum();
     }
 
-    /**
- * Response messages sent.
- */
+    /** Response messages sent. */
     public long sent() {
         return sent.sum();
     }
 
-    /**
- * Calls that ended with this code.
- */
+    /** Calls that ended with this code. */
     public long handled(Status.Code code) {
         var count = handled.get(code);
         return count == null ? 0 : count.sum();
     }
 
-    /**
- * Calls that ended with any error.
- */
+    /** Calls that ended with any error. */
     public long failed() {
         return failed.sum();
     }
 
-    /**
- * Counts a started call.
- */
+    /** Counts a started call. */
     public void start() {
         started.increment();
     }
 
-    /**
- * Counts a request message.
- */
+    /** Counts a request message. */
     public void receive() {
         received.increment();
     }
 
-    /**
- * Counts a response message.
- */
+    /** Counts a response message. */
     public void send() {
         sent.increment();
     }
 
-    /**
- * Counts a finished call.
- */
+    /** Counts a finished call. */
     public void end(Status.Code code) {
         var count = handled.get(code);
         if (count != null) {

@@ -43,7 +43,8 @@ final class ClusterCalls {
         var table = members.list();
         var self = table.find(guard.replica().self());
         if (self.isEmpty() || self.get().learner()) {
-            return RpcResult.failed(self.isEmpty() ? EtcdError.NO_LEADER : EtcdError.LEARNER_CANNOT);
+            return RpcResult.failed(
+                    self.isEmpty() ? EtcdError.NO_LEADER : EtcdError.LEARNER_CANNOT);
         }
         return RpcResult.ok(
                 MemberListResponse.newBuilder()
@@ -94,16 +95,19 @@ final class ClusterCalls {
     }
 
     private static <A> CompletableFuture<RpcResult<A>> reply(
-            CompletableFuture<MemberService.Response> pending, Function<MemberService.Response.Changed, A> message) {
+            CompletableFuture<MemberService.Response> pending,
+            Function<MemberService.Response.Changed, A> message) {
         return pending.thenApply(
                 result ->
                         switch (result) {
-                            case MemberService.Response.Changed changed -> RpcResult.ok(message.apply(changed));
+                            case MemberService.Response.Changed changed ->
+                                    RpcResult.ok(message.apply(changed));
                             case MemberService.Response.Refused(var rejection, _) ->
                                     RpcResult.refused(rejection);
                             case MemberService.Response.AlreadyRemoved _ ->
                                     RpcResult.failed(EtcdError.MEMBER_NOT_FOUND);
-                            case MemberService.Response.Failed(var outcome) -> RpcResult.failed(error(outcome));
+                            case MemberService.Response.Failed(var outcome) ->
+                                    RpcResult.failed(error(outcome));
                         });
     }
 

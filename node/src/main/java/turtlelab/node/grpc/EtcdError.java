@@ -17,7 +17,8 @@ import turtlelab.node.replica.Outcome;
 import turtlelab.node.state.Rejection;
 
 /**
- * An error of the v3 API: its gRPC status code and exact text. The gateway derives the HTTP status from the code. A few have no equivalent in etcd.
+ * An error of the v3 API: its gRPC status code and exact text. The gateway derives the HTTP status
+ * from the code. A few have no equivalent in etcd.
  */
 public enum EtcdError {
     EMPTY_KEY(INVALID_ARGUMENT, "key is not provided"),
@@ -91,9 +92,7 @@ public enum EtcdError {
     NOT_ENOUGH_STARTED_MEMBERS(
             UNKNOWN, "re-configuration failed due to not enough started members"),
 
-    /**
- * The error for a lost lease from etcd's embedded client, which serves locks and elections.
- */
+    /** The error for a lost lease from etcd's embedded client, which serves locks and elections. */
     SESSION_EXPIRED(UNKNOWN.toStatus().withDescription("mutex: session is expired")),
     NO_LEASE_FOR_LOCK(UNKNOWN, "requested lease not found"),
     NO_LOCK_KEY(UNKNOWN, "key is not provided"),
@@ -136,9 +135,7 @@ public enum EtcdError {
         return String.valueOf(status.getDescription());
     }
 
-    /**
- * Maps a rejection by the state machine or a precondition check.
- */
+    /** Maps a rejection by the state machine or a precondition check. */
     public static EtcdError of(Rejection rejection) {
         return switch (rejection) {
             case EMPTY_KEY -> EMPTY_KEY;
@@ -185,9 +182,7 @@ public enum EtcdError {
         };
     }
 
-    /**
- * Maps a proposal that Raft rejected; it is never applied.
- */
+    /** Maps a proposal that Raft rejected; it is never applied. */
     public static EtcdError of(RaftRefusal refusal) {
         return switch (refusal) {
             case NO_LEADER -> NO_LEADER;
@@ -200,16 +195,12 @@ public enum EtcdError {
         };
     }
 
-    /**
- * Maps a failed ReadIndex.
- */
+    /** Maps a failed ReadIndex. */
     public static EtcdError of(Outcome.ReadIndex readIndex) {
         return readIndex.refusal().map(EtcdError::of).orElse(TIMED_OUT);
     }
 
-    /**
- * Maps an indeterminate outcome; the request may have been applied.
- */
+    /** Maps an indeterminate outcome; the request may have been applied. */
     public static EtcdError of(Outcome.Reason reason) {
         return switch (reason) {
             case TIMED_OUT -> TIMED_OUT;
@@ -217,9 +208,7 @@ public enum EtcdError {
         };
     }
 
-    /**
- * Maps a membership change that was invalid when it was applied.
- */
+    /** Maps a membership change that was invalid when it was applied. */
     public static EtcdError of(ChangeRefusal refusal) {
         return switch (refusal) {
             case MEMBER_EXISTS -> MEMBER_EXISTS;

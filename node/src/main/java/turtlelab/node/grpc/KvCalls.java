@@ -18,21 +18,23 @@ import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import turtlelab.node.grpc.auth.AuthGuard;
-import turtlelab.node.grpc.room.ResponseMemoryPool;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.replica.Replica;
-import turtlelab.node.state.ResponseBudget;
-import turtlelab.node.state.Command;
 import turtlelab.node.state.ApplyResult;
+import turtlelab.node.state.Command;
+import turtlelab.node.state.ResponseBudget;
 import turtlelab.node.state.auth.AuthInfo;
 import turtlelab.node.state.auth.RequiredPermission;
-import turtlelab.node.state.kv.KvResponse;
-import turtlelab.node.state.kv.KvResult;
-import turtlelab.node.state.kv.Operation;
-import turtlelab.node.state.kv.OperationValidator;
+import turtlelab.node.state.mvcc.KvResponse;
+import turtlelab.node.state.mvcc.KvResult;
+import turtlelab.node.state.mvcc.Operation;
+import turtlelab.node.state.mvcc.OperationValidator;
 
 /**
- * The calls of etcd's KV service. Writes go through {@link Replica#execute}, linearizable reads wait for a ReadIndex, and serializable reads run at once. Small responses are built on the thread that completes the replica's future, saving a hand-off; potentially large ones on the reader threads.
+ * The calls of etcd's KV service. Writes go through {@link Replica#execute}, linearizable reads
+ * wait for a ReadIndex, and serializable reads run at once. Small responses are built on the thread
+ * that completes the replica's future, saving a hand-off; potentially large ones on the reader
+ * threads.
  */
 final class KvCalls {
     private static final Outcome.ReadIndex LOCAL_READ =
@@ -94,7 +96,10 @@ final class KvCalls {
         var txn = RequestMapper.txn(request, replica.state().kv().compactedRevision());
         if (!OperationCost.isReadOnly(txn)) {
             return write(
-                    request, auth, txn, (at, result) -> ResponseMapper.txn(at, (KvResult.TxnDone) result));
+                    request,
+                    auth,
+                    txn,
+                    (at, result) -> ResponseMapper.txn(at, (KvResult.TxnDone) result));
         }
         var refusal = refusal(txn);
         if (refusal.isPresent()) {
@@ -110,7 +115,8 @@ final class KvCalls {
                                 result -> done((KvResult.TxnDone) result)));
     }
 
-    CompletableFuture<RpcResult<CompactionResponse>> compact(CompactionRequest request, AuthInfo auth) {
+    CompletableFuture<RpcResult<CompactionResponse>> compact(
+            CompactionRequest request, AuthInfo auth) {
         return replica.execute(Command.sentBy(auth, new Command.Compact(request.getRevision())))
                 .thenCompose(
                         outcome ->
@@ -152,7 +158,8 @@ final class KvCalls {
                                 replica.execute(
                                         Command.sentBy(auth, new Command.Write(operation)), share),
                                 outcome ->
-                                        RpcResult.of(outcome, applied -> written(applied, message))));
+                                        RpcResult.of(
+                                                outcome, applied -> written(applied, message))));
     }
 
     private <A> A written(
@@ -172,9 +179,7 @@ final class KvCalls {
         Function<ResponseBudget, RpcResult<A>> read =
                 budget -> guard.authorizedRead(auth, required, () -> unguarded.apply(budget));
         var readIndex =
-                serializable
-                        ? CompletableFuture.completedFuture(LOCAL_READ)
-                        : replica.readIndex();
+                serializable ? CompletableFuture.completedFuture(LOCAL_READ) : replica.readIndex();
         return withBudget(
                 share ->
                         on(
@@ -187,23 +192,25 @@ final class KvCalls {
                                 .thenCompose(rpcResult -> retryWithBudget(share, rpcResult, read)));
     }
 
-    /**
- * Retries a read each time more response memory is granted.
- */
+    /** Retries a read each time more response memory is granted. */
     private <A> CompletableFuture<RpcResult<A>> retryWithBudget(
-            ResponseMemoryPool.Share share, RpcResult<A> rpcResult, Function<ResponseBudget, RpcResult<A>> read) {
-        if (!(rpcResult instanceof RpcResult.Failed<A>(var error)) || error != EtcdError.ANSWERS_CROWDED) {
+            ResponseMemoryPool.Share share,
+            RpcResult<A> rpcResult,
+            Function<ResponseBudget, RpcResult<A>> read) {
+        if (!(rpcResult instanceof RpcResult.Failed<A>(var error))
+                || error != EtcdError.ANSWERS_CROWDED) {
             return completed(rpcResult);
         }
         return share.awaitMore()
                 .thenComposeAsync(
-                        granted -> granted ? retryWithBudget(share, read.apply(share), read) : completed(rpcResult),
+                        granted ->
+                                granted
+                                        ? retryWithBudget(share, read.apply(share), read)
+                                        : completed(rpcResult),
                         readers);
     }
 
-    /**
- * Runs a call with a share of the response budget, which is released if the call fails.
- */
+    /** Runs a call with a share of the response budget, which is released if the call fails. */
     private <A> CompletableFuture<RpcResult<A>> withBudget(
             Function<ResponseMemoryPool.Share, CompletableFuture<RpcResult<A>>> call) {
         var share = responseBudget.share();

@@ -1,17 +1,13 @@
 package turtlelab.node.grpc;
 
 import java.util.List;
-import turtlelab.node.state.kv.Operation;
+import turtlelab.node.state.mvcc.Operation;
 
-/**
- * A classifier of operations by response size and by whether they write.
- */
+/** A classifier of operations by response size and by whether they write. */
 final class OperationCost {
     private OperationCost() {}
 
-    /**
- * Whether the response has at most one key-value per operation, and so takes microseconds.
- */
+    /** Whether the response has at most one key-value per operation, and so takes microseconds. */
     static boolean isLight(Operation operation) {
         return switch (operation) {
             case Operation.Put _ -> true;

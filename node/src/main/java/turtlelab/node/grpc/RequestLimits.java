@@ -5,12 +5,15 @@ import turtlelab.node.base.HeapShares;
 
 /**
  * The limits on single requests and on all requests together.
+ *
  * @param maxTxnOps operations in a transaction ({@code --max-txn-ops})
  * @param maxRequestBytes size of a write request ({@code --max-request-bytes})
  * @param responseBytes the memory budget of all unsent KV responses
- * @param requestBytes the memory budget of all large requests in progress, and separately of all small ones
+ * @param requestBytes the memory budget of all large requests in progress, and separately of all
+ *     small ones
  * @param waitTimeout how long large requests and responses wait for memory
- * @param maxStreams gRPC calls open on one connection, 0 for no limit ({@code --max-concurrent-streams})
+ * @param maxStreams gRPC calls open on one connection, 0 for no limit ({@code
+ *     --max-concurrent-streams})
  */
 public record RequestLimits(
         int maxTxnOps,
@@ -26,16 +29,12 @@ public record RequestLimits(
 
     private static final int TRANSPORT_OVERHEAD = 512 * 1024;
 
-    /**
- * Uses the memory budgets derived from this process's heap.
- */
+    /** Uses the memory budgets derived from this process's heap. */
     public RequestLimits(int maxTxnOps, int maxRequestBytes) {
         this(maxTxnOps, maxRequestBytes, HeapShares.RESPONSES, HeapShares.REQUESTS, WAIT_TIMEOUT);
     }
 
-    /**
- * Sets no limit on concurrent streams.
- */
+    /** Sets no limit on concurrent streams. */
     public RequestLimits(
             int maxTxnOps,
             int maxRequestBytes,

@@ -12,14 +12,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.state.kv.Compare;
-import turtlelab.node.state.kv.KeyRange;
-import turtlelab.node.state.kv.Operation;
-import turtlelab.node.state.kv.OperationValidator;
-import turtlelab.node.state.kv.RangeOptions;
+import turtlelab.node.state.mvcc.Compare;
+import turtlelab.node.state.mvcc.KeyRange;
+import turtlelab.node.state.mvcc.Operation;
+import turtlelab.node.state.mvcc.OperationValidator;
+import turtlelab.node.state.mvcc.RangeOptions;
 
 /**
- * A mapper from etcd's request messages to operations. Transactions must have passed {@link TxnRequestChecks}.
+ * A mapper from etcd's request messages to operations. Transactions must have passed {@link
+ * TxnRequestChecks}.
  */
 final class RequestMapper {
     private static final int LEASE_FIELD = 8;

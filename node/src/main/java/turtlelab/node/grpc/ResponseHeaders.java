@@ -5,9 +5,7 @@ import turtlelab.node.replica.Outcome;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.ApplyResult;
 
-/**
- * A factory for response headers: cluster ID, member ID, revision and term.
- */
+/** A factory for response headers: cluster ID, member ID, revision and term. */
 public final class ResponseHeaders {
     private final Replica replica;
 
@@ -28,9 +26,7 @@ public final class ResponseHeaders {
         return at(revision, replica.status().term());
     }
 
-    /**
- * The header of a write, with the revision it created regardless of later writes.
- */
+    /** The header of a write, with the revision it created regardless of later writes. */
     public ResponseHeader of(Outcome.Applied done) {
         return done.result() instanceof ApplyResult.Kv(var _, var revision)
                 ? at(revision, done.term())
@@ -42,9 +38,7 @@ public final class ResponseHeaders {
         return at(replica.state().kv().revision());
     }
 
-    /**
- * The header of Cluster calls, which have no revision in etcd.
- */
+    /** The header of Cluster calls, which have no revision in etcd. */
     public ResponseHeader withoutRevision() {
         return at(0);
     }

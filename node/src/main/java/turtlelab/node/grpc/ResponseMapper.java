@@ -12,12 +12,10 @@ import io.etcd.jetcd.api.TxnResponse;
 import java.util.List;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.state.MemberTable.MemberInfo;
-import turtlelab.node.state.kv.KeyValue;
-import turtlelab.node.state.kv.KvResult;
+import turtlelab.node.state.mvcc.KeyValue;
+import turtlelab.node.state.mvcc.KvResult;
 
-/**
- * A mapper from results to etcd's response messages. Keys and values are shared, never copied.
- */
+/** A mapper from results to etcd's response messages. Keys and values are shared, never copied. */
 public final class ResponseMapper {
     private ResponseMapper() {}
 
@@ -67,8 +65,8 @@ public final class ResponseMapper {
     }
 
     /**
- * A response inside a transaction. Its header has only the revision; a nested txn's is empty.
- */
+     * A response inside a transaction. Its header has only the revision; a nested txn's is empty.
+     */
     private static ResponseOp nested(KvResult result) {
         var op = ResponseOp.newBuilder();
         return switch (result) {

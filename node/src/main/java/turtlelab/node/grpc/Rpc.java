@@ -14,6 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A unary call of the v3 API, defined once for gRPC, the gateway and metrics.
+ *
  * @param method etcd's own descriptor: names, message types
  * @param path the JSON gateway's path below {@code /v3}, such as {@code /kv/put}
  * @param call never blocks; its future completes within the request deadline

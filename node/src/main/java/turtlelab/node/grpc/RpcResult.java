@@ -1,29 +1,23 @@
 package turtlelab.node.grpc;
 
 import java.util.function.Function;
-import turtlelab.node.grpc.room.MemoryReservation;
 import turtlelab.node.replica.Outcome;
-import turtlelab.node.state.Rejection;
 import turtlelab.node.state.ApplyResult;
+import turtlelab.node.state.Rejection;
 
-/**
- * The result of a call: a response message or an etcd error.
- */
+/** The result of a call: a response message or an etcd error. */
 public sealed interface RpcResult<A> {
     /**
- * A response.
- * @param reservation its memory, reserved until it is sent or discarded
- */
+     * A response.
+     *
+     * @param reservation its memory, reserved until it is sent or discarded
+     */
     record Ok<A>(A message, MemoryReservation reservation) implements RpcResult<A> {}
 
-    /**
- * A rejection or an indeterminate outcome, depending on the error.
- */
+    /** A rejection or an indeterminate outcome, depending on the error. */
     record Failed<A>(EtcdError error) implements RpcResult<A> {}
 
-    /**
- * Converts a command's outcome to a response or an error.
- */
+    /** Converts a command's outcome to a response or an error. */
     static <A> RpcResult<A> of(Outcome outcome, Function<Outcome.Applied, A> message) {
         return switch (outcome) {
             case Outcome.Applied(ApplyResult.Refused(var rejection), _, _) -> refused(rejection);

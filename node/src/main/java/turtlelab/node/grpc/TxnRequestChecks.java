@@ -7,9 +7,7 @@ import io.etcd.jetcd.api.TxnRequest;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Checks that need a transaction's protobuf form: unknown enum values, and serializable reads.
- */
+/** Checks that need a transaction's protobuf form: unknown enum values, and serializable reads. */
 final class TxnRequestChecks {
     /** The compare target that the library's enum does not know yet. */
     private static final int LEASE_TARGET = 4;

@@ -3,9 +3,7 @@ package turtlelab.node.grpc;
 import java.util.List;
 import turtlelab.node.grpc.stream.StreamingRpc;
 
-/**
- * All calls of the v3 API that this node serves.
- */
+/** All calls of the v3 API that this node serves. */
 public record V3Api(List<Rpc<?, ?>> unary, List<StreamingRpc<?, ?>> streaming) {
     public V3Api {
         unary = List.copyOf(unary);

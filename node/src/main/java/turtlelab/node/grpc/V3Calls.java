@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.grpc.auth.AccountCalls;
 import turtlelab.node.grpc.auth.AccountReads;
-import turtlelab.node.grpc.auth.AuthStatus;
 import turtlelab.node.grpc.auth.AuthGuard;
+import turtlelab.node.grpc.auth.AuthStatus;
 import turtlelab.node.grpc.auth.AuthenticatedCall;
 import turtlelab.node.grpc.lease.LeaseCalls;
 import turtlelab.node.grpc.lease.LeaseListing;
@@ -34,14 +34,12 @@ import turtlelab.node.grpc.lock.LockCalls;
 import turtlelab.node.grpc.maintenance.MaintenanceCalls;
 import turtlelab.node.grpc.stream.CorruptionFilter;
 import turtlelab.node.lease.Lessor;
-import turtlelab.node.lease.queue.LockQueues;
+import turtlelab.node.lease.concurrency.LockQueues;
 import turtlelab.node.member.MemberService;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.auth.RequiredPermission;
 
-/**
- * A table of the v3 API's unary calls, with their gateway paths and handlers.
- */
+/** A table of the v3 API's unary calls, with their gateway paths and handlers. */
 public final class V3Calls {
     private final AuthGuard guard;
     private final Replica replica;
@@ -54,9 +52,10 @@ public final class V3Calls {
     }
 
     /**
- * All calls but those of the Auth service.
- * @param readers runs potentially large reads; may reject them when overloaded
- */
+     * All calls but those of the Auth service.
+     *
+     * @param readers runs potentially large reads; may reject them when overloaded
+     */
     public static List<Rpc<?, ?>> of(
             AuthGuard guard,
             MemberService members,
@@ -108,8 +107,14 @@ public final class V3Calls {
                 rpc(AuthGrpc.getRoleGetMethod(), "/auth/role/get", reads::role),
                 rpc(AuthGrpc.getRoleListMethod(), "/auth/role/list", reads::roles),
                 rpc(AuthGrpc.getRoleDeleteMethod(), "/auth/role/delete", calls::deleteRole),
-                rpc(AuthGrpc.getRoleGrantPermissionMethod(), "/auth/role/grant", calls::grantPermission),
-                rpc(AuthGrpc.getRoleRevokePermissionMethod(), "/auth/role/revoke", calls::revokePermission));
+                rpc(
+                        AuthGrpc.getRoleGrantPermissionMethod(),
+                        "/auth/role/grant",
+                        calls::grantPermission),
+                rpc(
+                        AuthGrpc.getRoleRevokePermissionMethod(),
+                        "/auth/role/revoke",
+                        calls::revokePermission));
     }
 
     private Stream<Rpc<?, ?>> kv(KvCalls kv) {
@@ -215,23 +220,20 @@ public final class V3Calls {
                         .handle(request, auth);
     }
 
-    /**
- * The other calls must work on a corrupt member, to diagnose and replace it.
- */
+    /** The other calls must work on a corrupt member, to diagnose and replace it. */
     private static boolean exposesData(String path) {
         return !path.startsWith("/cluster/")
                 && !path.equals("/auth/authenticate")
                 && !path.startsWith("/maintenance/");
     }
 
-    /**
- * A learner serves only serializable ranges and Status.
- */
+    /** A learner serves only serializable ranges and Status. */
     private <Q extends Message, A extends Message> AuthenticatedCall<Q, A> unlessLearner(
             AuthenticatedCall<Q, A> call) {
         return (request, auth) -> {
             if (replica.status().role() == RaftRole.LEARNER && !suitsLearner(request)) {
-                return CompletableFuture.completedFuture(RpcResult.failed(EtcdError.LEARNER_CANNOT));
+                return CompletableFuture.completedFuture(
+                        RpcResult.failed(EtcdError.LEARNER_CANNOT));
             }
             return call.handle(request, auth);
         };

@@ -14,22 +14,20 @@ import turtlelab.node.grpc.lease.KeepAliveServer;
 import turtlelab.node.grpc.lock.ElectionCalls;
 import turtlelab.node.grpc.lock.LockCalls;
 import turtlelab.node.grpc.maintenance.SnapshotStream;
-import turtlelab.node.grpc.stream.StreamListener;
-import turtlelab.node.grpc.stream.RequireLeaderFilter;
 import turtlelab.node.grpc.stream.CorruptionFilter;
+import turtlelab.node.grpc.stream.RequireLeaderFilter;
+import turtlelab.node.grpc.stream.StreamListener;
 import turtlelab.node.grpc.stream.StreamServer;
 import turtlelab.node.grpc.stream.StreamingRpc;
 import turtlelab.node.grpc.watch.WatchCalls;
 import turtlelab.node.grpc.watch.WatchReply;
 import turtlelab.node.lease.Lessor;
-import turtlelab.node.lease.queue.LockQueues;
+import turtlelab.node.lease.concurrency.LockQueues;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.auth.RequiredPermission;
 import turtlelab.node.watch.WatchHub;
 
-/**
- * A table of the v3 API's streaming calls, wrapped in their common filters.
- */
+/** A table of the v3 API's streaming calls, wrapped in their common filters. */
 public final class V3Streams {
     private final AuthGuard guard;
     private final Replica replica;
@@ -38,11 +36,13 @@ public final class V3Streams {
     private final RequireLeaderFilter leader;
     private final CorruptionFilter corruptionFilter;
 
-    /**
- * Creates the table. The owner of the filters must tick them.
- */
+    /** Creates the table. The owner of the filters must tick them. */
     public V3Streams(
-            AuthGuard guard, Lessor lessor, LockQueues queues, RequireLeaderFilter leader, CorruptionFilter corruptionFilter) {
+            AuthGuard guard,
+            Lessor lessor,
+            LockQueues queues,
+            RequireLeaderFilter leader,
+            CorruptionFilter corruptionFilter) {
         this.guard = guard;
         this.replica = guard.replica();
         this.lessor = lessor;
@@ -56,7 +56,8 @@ public final class V3Streams {
         var snapshot = SnapshotStream.server(replica);
         var elections = new ElectionCalls(guard, queues);
         return List.of(
-                // No corruption filter: keepalives expose no local data, and waiting for the hash check could let leases expire.
+                // No corruption filter: keepalives expose no local data, and waiting for the hash
+                // check could let leases expire.
                 StreamingRpc.of(
                         LeaseGrpc.getLeaseKeepAliveMethod(),
                         "/lease/keepalive",
@@ -72,7 +73,9 @@ public final class V3Streams {
                 StreamingRpc.of(
                         MaintenanceGrpc.getSnapshotMethod(),
                         "/maintenance/snapshot",
-                        corruptionFilter.wrap(guard.failOnAuthEnable(guard.wrap(RequiredPermission.Level.ROOT, snapshot)))));
+                        corruptionFilter.wrap(
+                                guard.failOnAuthEnable(
+                                        guard.wrap(RequiredPermission.Level.ROOT, snapshot)))));
     }
 
     private StreamingRpc<WatchRequest, WatchReply> watch(WatchCalls calls) {
@@ -84,17 +87,13 @@ public final class V3Streams {
                 new CallCounter());
     }
 
-    /**
- * A filtered call whose responses are etcd's protobuf messages.
- */
+    /** A filtered call whose responses are etcd's protobuf messages. */
     <Q extends Message, A extends Message> StreamingRpc<Q, A> rpc(
             MethodDescriptor<Q, A> method, String path, StreamServer<Q, A> server) {
         return StreamingRpc.of(method, path, guarded(corruptionFilter.wrap(server)));
     }
 
-    /**
- * A learner serves no streams. Each server checks permissions per request.
- */
+    /** A learner serves no streams. Each server checks permissions per request. */
     private <Q, A> StreamServer<Q, A> guarded(StreamServer<Q, A> server) {
         var filtered = leader.wrap(guard.wrap(RequiredPermission.Level.ANYBODY, server));
         return (sink, headers) -> {

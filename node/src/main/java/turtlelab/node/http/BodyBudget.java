@@ -2,10 +2,11 @@ package turtlelab.node.http;
 
 import io.javalin.http.Context;
 import java.util.concurrent.ExecutionException;
-import turtlelab.node.front.room.RequestBudget;
+import turtlelab.node.listener.admission.RequestBudget;
 
 /**
- * A filter that charges HTTP/1 bodies to the shared request budget before they are read. Small requests never wait; large ones queue for memory.
+ * A filter that charges HTTP/1 bodies to the shared request budget before they are read. Small
+ * requests never wait; large ones queue for memory.
  */
 final class BodyBudget {
     /** No route reads more of a body, whatever the client declares. */
@@ -23,9 +24,10 @@ final class BodyBudget {
     }
 
     /**
- * Charges a request until {@link #release}; a body of unknown length is charged the maximum.
- * @return false if no memory became available in time
- */
+     * Charges a request until {@link #release}; a body of unknown length is charged the maximum.
+     *
+     * @return false if no memory became available in time
+     */
     boolean admit(Context request) throws InterruptedException {
         long declared = request.req().getContentLengthLong();
         boolean chunked = request.header("Transfer-Encoding") != null;

@@ -29,9 +29,7 @@ public final class CleanPath {
         return path.endsWith("/") && !clean.equals("/") ? clean + "/" : clean;
     }
 
-    /**
- * Percent-encodes a decoded path.
- */
+    /** Percent-encodes a decoded path. */
     public static String escape(String path) {
         var escaped = new StringBuilder();
         for (byte b : path.getBytes(StandardCharsets.UTF_8)) {

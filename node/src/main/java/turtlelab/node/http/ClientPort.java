@@ -11,24 +11,24 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import turtlelab.node.base.Closer;
 import turtlelab.node.base.TimeSource;
-import turtlelab.node.front.ListenAddresses;
-import turtlelab.node.front.ProtocolRoute;
-import turtlelab.node.front.ProtocolMatcher;
-import turtlelab.node.front.PortConfig;
-import turtlelab.node.front.ConnectionMux;
 import turtlelab.node.grpc.KeepalivePolicy;
 import turtlelab.node.grpc.RequestLimits;
 import turtlelab.node.grpc.V3Api;
 import turtlelab.node.grpc.V3Calls;
 import turtlelab.node.grpc.V3Streams;
-import turtlelab.node.grpc.arrival.AdmissionConfig;
+import turtlelab.node.grpc.admission.AdmissionConfig;
 import turtlelab.node.grpc.auth.AccountCalls;
 import turtlelab.node.grpc.auth.AuthGuard;
 import turtlelab.node.grpc.server.RpcServer;
-import turtlelab.node.grpc.stream.RequireLeaderFilter;
 import turtlelab.node.grpc.stream.CorruptionFilter;
+import turtlelab.node.grpc.stream.RequireLeaderFilter;
 import turtlelab.node.http.health.HealthEndpoint;
-import turtlelab.node.lease.queue.LockQueues;
+import turtlelab.node.lease.concurrency.LockQueues;
+import turtlelab.node.listener.ConnectionMux;
+import turtlelab.node.listener.ListenAddresses;
+import turtlelab.node.listener.PortConfig;
+import turtlelab.node.listener.ProtocolMatcher;
+import turtlelab.node.listener.ProtocolRoute;
 import turtlelab.node.state.auth.RequiredPermission;
 
 /** The port that clients use: gRPC, JSON gateway, v2 and the rest of HTTP on the same sockets. */
@@ -51,12 +51,13 @@ public final class ClientPort implements AutoCloseable {
     }
 
     /**
- * The settings of the port.
- * @param metrics the addresses that serve only metrics and health
- * @param version of this program, for {@code /version}
- * @param electionTimeout after three of these without a leader, streams that require one fail
- * @param access the rules for HTTP; they do not apply to gRPC
- */
+     * The settings of the port.
+     *
+     * @param metrics the addresses that serve only metrics and health
+     * @param version of this program, for {@code /version}
+     * @param electionTimeout after three of these without a leader, streams that require one fail
+     * @param access the rules for HTTP; they do not apply to gRPC
+     */
     public record Settings(
             ListenAddresses addresses,
             ListenAddresses metrics,
@@ -66,9 +67,7 @@ public final class ClientPort implements AutoCloseable {
             Duration electionTimeout,
             AccessRules access) {
 
-        /**
- * Settings without TLS or access restrictions.
- */
+        /** Settings without TLS or access restrictions. */
         public Settings(
                 List<InetSocketAddress> addresses,
                 RequestLimits limits,
@@ -86,22 +85,26 @@ public final class ClientPort implements AutoCloseable {
     }
 
     /**
- * Binds all addresses and starts serving.
- * @param module additional routes, such as v2
- * @throws java.net.BindException with etcd's message, if an address cannot be bound
- */
-    public static ClientPort open(Settings settings, ClientServices services, RouteModule module, TimeSource time)
+     * Binds all addresses and starts serving.
+     *
+     * @param module additional routes, such as v2
+     * @throws java.net.BindException with etcd's message, if an address cannot be bound
+     */
+    public static ClientPort open(
+            Settings settings, ClientServices services, RouteModule module, TimeSource time)
             throws Exception {
         var limits = settings.limits();
         try (var opening = new Closer()) {
 
             var leader = new RequireLeaderFilter(services.replica());
-            var corruption = new CorruptionFilter(services.replica().maintenance().corruptionGate());
+            var corruption =
+                    new CorruptionFilter(services.replica().maintenance().corruptionGate());
             var api = api(services, settings, leader, corruption, opening);
             var admission = AdmissionConfig.of(limits, services.fatal());
             var rpc =
                     opening.add(
-                            RpcServer.start(api, services.replica(), admission, settings.keepalive()));
+                            RpcServer.start(
+                                    api, services.replica(), admission, settings.keepalive()));
             rpc.repeat(settings.electionTimeout(), leader::tick);
             rpc.repeat(settings.electionTimeout(), corruption::tick);
             var healthTimeout =
@@ -112,7 +115,9 @@ public final class ClientPort implements AutoCloseable {
                     opening.add(
                             ConnectionMux.open(
                                     new PortConfig("client", settings.addresses(), time),
-                                    List.of(new ProtocolRoute(ProtocolMatcher.HTTP2, rpc.receiver())),
+                                    List.of(
+                                            new ProtocolRoute(
+                                                    ProtocolMatcher.HTTP2, rpc.receiver())),
                                     config -> http.addTo(config, module)));
 
             if (!settings.metrics().all().isEmpty()) {
@@ -140,7 +145,9 @@ public final class ClientPort implements AutoCloseable {
         var limits = settings.limits();
         // Patroni lists members before it logs in; allow that if client certificates are required.
         var toList =
-                settings.addresses().allowAnonymous() ? RequiredPermission.Level.ANY_USER : RequiredPermission.Level.ANYBODY;
+                settings.addresses().allowAnonymous()
+                        ? RequiredPermission.Level.ANY_USER
+                        : RequiredPermission.Level.ANYBODY;
         var guard = new AuthGuard(services.replica(), services.authenticator().tokens());
         var reads = workers("read-", MAX_WAITING_READS, opening);
         var hashing = workers("password-", MAX_WAITING_PASSWORDS, opening);
@@ -157,16 +164,16 @@ public final class ClientPort implements AutoCloseable {
                                 toList));
         calls.addAll(
                 V3Calls.ofAccounts(
-                        guard, new AccountCalls(guard, services.authenticator().passwordHasher(), hashing)));
+                        guard,
+                        new AccountCalls(
+                                guard, services.authenticator().passwordHasher(), hashing)));
         return new V3Api(
                 calls,
                 new V3Streams(guard, services.lessor(), queues, leader, corruption)
                         .of(services.watchHub(), limits));
     }
 
-    /**
- * The bound addresses, in the order of the settings.
- */
+    /** The bound addresses, in the order of the settings. */
     public List<InetSocketAddress> addresses() {
         return addresses;
     }

@@ -13,6 +13,7 @@ import turtlelab.node.watch.WatchHub;
 
 /**
  * The services that a client port exposes.
+ *
  * @param watchHub closed by their owner, after the port
  * @param registry the registry for {@code /metrics}; one per client port
  * @param fatal called when socket buffers run out
@@ -26,11 +27,13 @@ public record ClientServices(
         NodeMetrics nodeMetrics,
         PrometheusRegistry registry,
         FatalHandler fatal) {
-    /**
- * Services without node metrics or auth tokens.
- */
+    /** Services without node metrics or auth tokens. */
     public ClientServices(
-            Replica replica, MemberService members, Lessor lessor, WatchHub watchHub, FatalHandler fatal) {
+            Replica replica,
+            MemberService members,
+            Lessor lessor,
+            WatchHub watchHub,
+            FatalHandler fatal) {
         this(
                 replica,
                 members,

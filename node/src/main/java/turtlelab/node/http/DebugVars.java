@@ -2,14 +2,12 @@ package turtlelab.node.http;
 
 import io.javalin.http.Context;
 import java.util.Map;
-import turtlelab.join.base.Json;
+import turtlelab.common.base.Json;
 import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.grpc.ApiLevel;
 import turtlelab.node.replica.Replica;
 
-/**
- * The handler of {@code /debug/vars}: Raft status and alarms, unauthenticated as in etcd.
- */
+/** The handler of {@code /debug/vars}: Raft status and alarms, unauthenticated as in etcd. */
 record DebugVars(Replica replica) {
     void serve(Context request) {
         var status = replica.status();

@@ -3,15 +3,11 @@ package turtlelab.node.http;
 import io.javalin.http.Context;
 import java.util.Map;
 
-/**
- * Plain-text error responses as Go's HTTP server writes them, with a newline and nosniff.
- */
+/** Plain-text error responses as Go's HTTP server writes them, with a newline and nosniff. */
 public final class GoHttpErrors {
     public static final String TYPE = "text/plain; charset=utf-8";
 
-    /**
- * The headers of every error, besides its content type.
- */
+    /** The headers of every error, besides its content type. */
     public static final Map<String, String> ERROR_HEADERS =
             Map.of("X-Content-Type-Options", "nosniff");
 
@@ -22,9 +18,7 @@ public final class GoHttpErrors {
         error(request, 404, "404 page not found");
     }
 
-    /**
- * {@code Method Not Allowed}, with an Allow header.
- */
+    /** {@code Method Not Allowed}, with an Allow header. */
     public static void methodNotAllowed(Context request, String allowed) {
         request.header("Allow", allowed);
         error(request, 405, "Method Not Allowed");

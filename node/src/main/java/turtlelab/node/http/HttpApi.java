@@ -14,18 +14,16 @@ import java.time.Duration;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import turtlelab.node.front.http.ClientConnection;
 import turtlelab.node.grpc.ApiLevel;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.V3Api;
 import turtlelab.node.grpc.server.RpcServer;
 import turtlelab.node.http.gateway.JsonGateway;
 import turtlelab.node.http.health.HealthEndpoint;
+import turtlelab.node.listener.http.ClientConnection;
 import turtlelab.node.replica.ReplicaSettings;
 
-/**
- * The HTTP/1 routes of the client port, and the filters common to them.
- */
+/** The HTTP/1 routes of the client port, and the filters common to them. */
 final class HttpApi {
     private static final Logger LOG = LoggerFactory.getLogger(HttpApi.class);
 
@@ -55,7 +53,12 @@ final class HttpApi {
      *
      * @param rpc serves the same calls over gRPC
      */
-    HttpApi(ClientServices services, HealthEndpoint health, V3Api api, RpcServer rpc, ClientPort.Settings settings) {
+    HttpApi(
+            ClientServices services,
+            HealthEndpoint health,
+            V3Api api,
+            RpcServer rpc,
+            ClientPort.Settings settings) {
         var limits = settings.limits();
         var requestTimeout = ReplicaSettings.requestTimeout(settings.electionTimeout());
         this.access = settings.access();
@@ -69,9 +72,7 @@ final class HttpApi {
         health.addTo(metrics.endpoint());
     }
 
-    /**
- * Adds all routes. The module's come first, because they are requested most often.
- */
+    /** Adds all routes. The module's come first, because they are requested most often. */
     void addTo(JavalinConfig config, RouteModule module) {
         config.routes.before(this::preprocess);
         module.register(config.routes);
@@ -80,7 +81,8 @@ final class HttpApi {
             gateway.addTo(config.routes);
             gateway.addTo(config.jetty);
         }
-        config.jetty.modifyServletContextHandler(it -> it.insertHandler(new UpgradeHostFilter(access)));
+        config.jetty.modifyServletContextHandler(
+                it -> it.insertHandler(new UpgradeHostFilter(access)));
         // The last filter, so that requests rejected earlier are not charged.
         config.routes.before(this::admit);
         config.routes.after(bodies::release);
@@ -93,9 +95,7 @@ final class HttpApi {
         getOnly(routes, "/debug/vars", new DebugVars(services.replica())::serve);
     }
 
-    /**
- * Adds the routes that a metrics URL serves.
- */
+    /** Adds the routes that a metrics URL serves. */
     void addMetrics(RoutesConfig routes) {
         getOnly(routes, "/health", health::serve);
         METHODS.forEach(method -> routes.addHttpHandler(method, "/metrics", metrics::serve));
@@ -134,9 +134,7 @@ final class HttpApi {
         }
     }
 
-    /**
- * Whether the client certificate names a user, although the gateway accepts only tokens.
- */
+    /** Whether the client certificate names a user, although the gateway accepts only tokens. */
     private boolean hasIgnoredCommonName(Context request) {
         return services.replica().state().accounts().enabled()
                 && request.path().startsWith("/v3")
@@ -156,8 +154,8 @@ final class HttpApi {
     }
 
     /**
- * Runs before every route: adds CORS headers, handles preflights and redirects unclean paths.
- */
+     * Runs before every route: adds CORS headers, handles preflights and redirects unclean paths.
+     */
     private void preprocess(Context request) {
         request.res().setContentType(null); // Javalin's default would appear on empty responses.
         if (!access.admit(request)) {
@@ -205,9 +203,7 @@ final class HttpApi {
                                 .formatted(ApiLevel.SERVER, cluster, version));
     }
 
-    /**
- * Responds with 400 to a truncated or malformed body.
- */
+    /** Responds with 400 to a truncated or malformed body. */
     private static void unreadable(IOException cause, Context request) {
         LOG.debug("{} {} could not be read", request.method(), request.path(), cause);
         GoHttpErrors.error(request, 400, "the body of the request could not be read");

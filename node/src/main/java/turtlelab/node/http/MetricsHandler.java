@@ -4,21 +4,17 @@ import io.javalin.http.Context;
 import java.io.IOException;
 import turtlelab.node.grpc.V3Api;
 import turtlelab.node.grpc.server.GrpcTraffic;
-import turtlelab.node.http.figures.RpcMetrics;
-import turtlelab.node.http.figures.MemberMetrics;
-import turtlelab.node.http.figures.MetricsEndpoint;
-import turtlelab.node.http.figures.ProcessMetrics;
-import turtlelab.node.http.figures.StoreMetrics;
+import turtlelab.node.http.metrics.MemberMetrics;
+import turtlelab.node.http.metrics.MetricsEndpoint;
+import turtlelab.node.http.metrics.ProcessMetrics;
+import turtlelab.node.http.metrics.RpcMetrics;
+import turtlelab.node.http.metrics.StoreMetrics;
 
-/**
- * The handler of {@code /metrics}, which uses etcd's metric names.
- */
+/** The handler of {@code /metrics}, which uses etcd's metric names. */
 final class MetricsHandler {
     private final MetricsEndpoint endpoint;
 
-    /**
- * Registers its metrics in the registry that other components share.
- */
+    /** Registers its metrics in the registry that other components share. */
     MetricsHandler(ClientServices services, V3Api api, GrpcTraffic traffic) {
         this.endpoint = new MetricsEndpoint(services.registry());
         var member = new MemberMetrics(endpoint, services.replica());

@@ -1,12 +1,8 @@
 package turtlelab.node.http;
 
-/**
- * A source of the node's internal counters for {@code /metrics}. Thread-safe and non-blocking.
- */
+/** A source of the node's internal counters for {@code /metrics}. Thread-safe and non-blocking. */
 public interface NodeMetrics {
-    /**
- * Reports zero for everything.
- */
+    /** Reports zero for everything. */
     NodeMetrics UNKNOWN =
             new NodeMetrics() {
                 @Override
@@ -28,9 +24,7 @@ public interface NodeMetrics {
     /** How often this member has seen a new leader since it started. */
     long leaderChanges();
 
-    /**
- * Proposals currently in flight.
- */
+    /** Proposals currently in flight. */
     long pendingProposals();
 
     /** Proposals since the start that were refused or timed out. */

@@ -18,7 +18,9 @@ import turtlelab.node.replica.Replica;
 import turtlelab.node.state.alarm.Alarm;
 
 /**
- * The liveness and readiness probes {@code /livez} and {@code /readyz}, as in etcd since 3.4.29 and 3.5.11. Each check also has its own path; {@code exclude} and {@code allowlist} select checks, and {@code verbose} lists their results.
+ * The liveness and readiness probes {@code /livez} and {@code /readyz}, as in etcd since 3.4.29 and
+ * 3.5.11. Each check also has its own path; {@code exclude} and {@code allowlist} select checks,
+ * and {@code verbose} lists their results.
  */
 final class ProbeEndpoints {
     private final Replica replica;

@@ -2,9 +2,7 @@ package turtlelab.node.http;
 
 import io.javalin.config.RoutesConfig;
 
-/**
- * A module of additional routes on the client port, such as the v2 API.
- */
+/** A module of additional routes on the client port, such as the v2 API. */
 @FunctionalInterface
 public interface RouteModule {
     /** None. */

@@ -5,11 +5,9 @@ import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
-import turtlelab.node.front.http.ClientConnection;
+import turtlelab.node.listener.http.ClientConnection;
 
-/**
- * A filter that applies the host whitelist to WebSocket upgrades, which bypass the routes.
- */
+/** A filter that applies the host whitelist to WebSocket upgrades, which bypass the routes. */
 final class UpgradeHostFilter extends Handler.Wrapper {
     private final AccessRules access;
 

@@ -4,18 +4,14 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import turtlelab.node.base.TimeSource;
 
-/**
- * The lease state of one term in which this member is the leader.
- */
+/** The lease state of one term in which this member is the leader. */
 final class LeaderTermLeases {
     private final long term;
     private final TimeSource time;
     private final LeaseDeadlines deadlines;
     private volatile long confirmedAt;
 
-    /**
- * The revocation that the expiry thread last proposed.
- */
+    /** The revocation that the expiry thread last proposed. */
     private CompletableFuture<?> inFlight = CompletableFuture.completedFuture(true);
 
     LeaderTermLeases(long term, TimeSource time, Duration window) {
@@ -33,9 +29,7 @@ final class LeaderTermLeases {
         return deadlines;
     }
 
-    /**
- * Records that a quorum confirmed the leadership as of this clock reading.
- */
+    /** Records that a quorum confirmed the leadership as of this clock reading. */
     void confirmed(long nanos) {
         confirmedAt = nanos;
     }

@@ -11,12 +11,12 @@ import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.RaftRefusal;
 
 /**
- * A batcher of lease requests to the leader: those that arrive while a batch is in flight share the next one. A batch that finds no leader is retried at the next tick, until each request's deadline. Thread-safe; locks are held only briefly.
+ * A batcher of lease requests to the leader: those that arrive while a batch is in flight share the
+ * next one. A batch that finds no leader is retried at the next tick, until each request's
+ * deadline. Thread-safe; locks are held only briefly.
  */
 final class LeaseBatcher<Q> {
-    /**
- * Further requests are rejected as overload.
- */
+    /** Further requests are rejected as overload. */
     static final int MAX_WAITING = 8192;
 
     private final Limits limits;
@@ -28,18 +28,20 @@ final class LeaseBatcher<Q> {
     private boolean closed;
 
     /**
- * The batch size and timeout.
- * @param batchSize requests per batch
- * @param timeoutNanos how long a request may wait for its result
- */
+     * The batch size and timeout.
+     *
+     * @param batchSize requests per batch
+     * @param timeoutNanos how long a request may wait for its result
+     */
     record Limits(int batchSize, long timeoutNanos) {}
 
     private record Queued<Q>(Q request, CompletableFuture<LeaseResult> future, long deadline) {}
 
     /**
- * Creates an empty batcher.
- * @param leader sends a batch; never fails, and yields empty if no leader responded
- */
+     * Creates an empty batcher.
+     *
+     * @param leader sends a batch; never fails, and yields empty if no leader responded
+     */
     LeaseBatcher(
             Limits limits,
             TimeSource time,
@@ -60,9 +62,7 @@ final class LeaseBatcher<Q> {
         return future;
     }
 
-    /**
- * Fails the requests that are past their deadline and retries the rest.
- */
+    /** Fails the requests that are past their deadline and retries the rest. */
     void tick(boolean leaderKnown) {
         var late = new ArrayList<Queued<Q>>();
         synchronized (this) {
@@ -104,9 +104,7 @@ final class LeaseBatcher<Q> {
         return null;
     }
 
-    /**
- * Sends batches until one stays in flight, the queue is empty or there is no leader.
- */
+    /** Sends batches until one stays in flight, the queue is empty or there is no leader. */
     private void flush() {
         for (var batch = next(); !batch.isEmpty(); batch = next()) {
             var sent = batch;
@@ -139,9 +137,7 @@ final class LeaseBatcher<Q> {
         return batch;
     }
 
-    /**
- * Completes or requeues a batch. Returns whether the leader responded.
- */
+    /** Completes or requeues a batch. Returns whether the leader responded. */
     private boolean finish(List<Queued<Q>> batch, Optional<List<LeaseResult>> results) {
         var known = results.filter(list -> list.size() == batch.size());
         boolean stopped;

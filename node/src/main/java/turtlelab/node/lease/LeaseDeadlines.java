@@ -12,12 +12,15 @@ import turtlelab.node.state.lease.Lease;
 import turtlelab.node.state.lease.LeaseView;
 
 /**
- * The lease deadlines of one leader in one term. A lease gets its full TTL when this leader first sees it, so a leader change extends leases and never shortens them. An expired lease cannot be renewed; it waits to be revoked. <p>Renewals come from any thread and cost one map lookup. {@link #track} and {@link #due} are confined to the expiry thread.
+ * The lease deadlines of one leader in one term. A lease gets its full TTL when this leader first
+ * sees it, so a leader change extends leases and never shortens them. An expired lease cannot be
+ * renewed; it waits to be revoked.
+ *
+ * <p>Renewals come from any thread and cost one map lookup. {@link #track} and {@link #due} are
+ * confined to the expiry thread.
  */
 final class LeaseDeadlines {
-    /**
- * The number of stale entries that is not worth a sweep.
- */
+    /** The number of stale entries that is not worth a sweep. */
     private static final int SWEEP_SLACK = 1024;
 
     private final TimeSource time;
@@ -30,31 +33,26 @@ final class LeaseDeadlines {
     private long nextNumber;
 
     /**
- * Creates an empty table.
- * @param grace the delay between a lease's deadline and its revocation
- */
+     * Creates an empty table.
+     *
+     * @param grace the delay between a lease's deadline and its revocation
+     */
     LeaseDeadlines(TimeSource time, Duration grace) {
         this.time = time;
         this.graceNanos = grace.toNanos();
     }
 
-    /**
- * Resets a lease to its full TTL; false if it has expired.
- */
+    /** Resets a lease to its full TTL; false if it has expired. */
     boolean renew(Lease lease) {
         return countdown(lease).renew(time.nanos());
     }
 
-    /**
- * The remaining time of a lease; negative if it has expired.
- */
+    /** The remaining time of a lease; negative if it has expired. */
     Duration remaining(Lease lease) {
         return Duration.ofNanos(countdown(lease).deadline() - time.nanos());
     }
 
-    /**
- * Starts tracking new leases.
- */
+    /** Starts tracking new leases. */
     @SuppressWarnings("ReferenceEquality") // A new object means a replaced state.
     void track(LeaseView leases) {
         if (leases != tracked) {
@@ -71,9 +69,7 @@ final class LeaseDeadlines {
         }
     }
 
-    /**
- * The IDs of expired leases, earliest first.
- */
+    /** The IDs of expired leases, earliest first. */
     List<Long> due(int limit) {
         var leases = tracked;
         var now = time.nanos();
@@ -101,9 +97,7 @@ final class LeaseDeadlines {
         return due;
     }
 
-    /**
- * The number of tracked leases.
- */
+    /** The number of tracked leases. */
     int size() {
         return byId.size();
     }
@@ -121,17 +115,13 @@ final class LeaseDeadlines {
                                 : new Countdown(lease, time.nanos()));
     }
 
-    /**
- * Drops leases that were revoked before their deadline.
- */
+    /** Drops leases that were revoked before their deadline. */
     private void sweep(LeaseView leases) {
         queue.removeIf(entry -> leases.find(entry.countdown.lease.id()) != entry.countdown.lease);
         byId.values().removeIf(known -> leases.find(known.lease.id()) != known.lease);
     }
 
-    /**
- * A queue entry. Its deadline may be too early, since a renewal does not update it.
- */
+    /** A queue entry. Its deadline may be too early, since a renewal does not update it. */
     record Entry(Countdown countdown, long deadline) implements Comparable<Entry> {
         @Override
         public int compareTo(Entry other) {
@@ -162,9 +152,7 @@ final class LeaseDeadlines {
             return deadline;
         }
 
-        /**
- * Clock differences must fit a long: half of its range is 146 years.
- */
+        /** Clock differences must fit a long: half of its range is 146 years. */
         private static long nanos(long seconds) {
             var max = Long.MAX_VALUE / 2 / 1_000_000_000;
             return Math.clamp(seconds, 0, max) * 1_000_000_000;

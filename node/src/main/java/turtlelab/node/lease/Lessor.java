@@ -18,27 +18,28 @@ import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.StateMachine.RoleChange;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.replica.Replica;
+import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.MemberTable.MemberInfo;
 import turtlelab.node.state.Rejection;
-import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.auth.AuthInfo;
 
 /**
- * The lease service of one member. Grants and revocations go through the log. Only the leader knows the remaining TTLs, so other members forward those requests. A keepalive writes no log entry: it moves a deadline in the leader's memory. <p>Nothing here blocks. Ten times a second, thread {@code leases} expires leases and retries requests that wait for a leader.
+ * The lease service of one member. Grants and revocations go through the log. Only the leader knows
+ * the remaining TTLs, so other members forward those requests. A keepalive writes no log entry: it
+ * moves a deadline in the leader's memory.
+ *
+ * <p>Nothing here blocks. Ten times a second, thread {@code leases} expires leases and retries
+ * requests that wait for a leader.
  */
 public final class Lessor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Lessor.class);
     private static final long PERIOD_MILLIS = 100;
 
-    /**
- * This many IDs fit the 16 KiB that a leader accepts without its HTTP server.
- */
+    /** This many IDs fit the 16 KiB that a leader accepts without its HTTP server. */
     private static final int KEEPALIVES_PER_BATCH = 960;
 
-    /**
- * A random ID can collide with one that a client chose, but not this many times.
- */
+    /** A random ID can collide with one that a client chose, but not this many times. */
     private static final int MAX_ID_ATTEMPTS = 10;
 
     private final Replica replica;
@@ -54,10 +55,11 @@ public final class Lessor implements AutoCloseable {
                     Thread.ofPlatform().daemon().name("leases").factory());
 
     /**
- * The dependencies other than the replica.
- * @param electionTimeout the cluster's; the minimum TTL is 1.5 times as long
- * @param timeout how long a request may wait for a leader
- */
+     * The dependencies other than the replica.
+     *
+     * @param electionTimeout the cluster's; the minimum TTL is 1.5 times as long
+     * @param timeout how long a request may wait for a leader
+     */
     public record Options(
             TimeSource time, RandomGenerator random, Duration electionTimeout, Duration timeout) {
         /** The shortest TTL in whole seconds: a lease must outlive an election. */
@@ -67,16 +69,14 @@ public final class Lessor implements AutoCloseable {
     }
 
     /**
- * The outcome of a grant, with the proposed values: an ID of 0 is replaced by a generated one.
- */
+     * The outcome of a grant, with the proposed values: an ID of 0 is replaced by a generated one.
+     */
     public record Grant(long id, long ttlSeconds, Outcome outcome) {}
 
     private record ForwardedCall(
             MemberId leader, CompletableFuture<Optional<List<LeaseResult>>> result) {}
 
-    /**
- * Creates a lessor that is not started yet.
- */
+    /** Creates a lessor that is not started yet. */
     public Lessor(Replica replica, LeaseForwarder forwarder, Options options) {
         this.replica = replica;
         this.forwarder = forwarder;
@@ -90,21 +90,18 @@ public final class Lessor implements AutoCloseable {
                         time,
                         this::keepAliveAtLeader);
         this.ttlRequests =
-                new LeaseBatcher<>(new LeaseBatcher.Limits(1, timeout), time, this::timeToLiveAtLeader);
+                new LeaseBatcher<>(
+                        new LeaseBatcher.Limits(1, timeout), time, this::timeToLiveAtLeader);
     }
 
-    /**
- * Starts the expiry thread.
- */
+    /** Starts the expiry thread. */
     public void start() {
         var _ =
                 thread.scheduleWithFixedDelay(
                         this::run, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /**
- * Handles a role change. Engine thread.
- */
+    /** Handles a role change. Engine thread. */
     public void roleChanged(RoleChange change) {
         primary.roleChanged(change);
     }
@@ -134,9 +131,7 @@ public final class Lessor implements AutoCloseable {
                 .thenApply(outcome -> new Grant(id, ttl, outcome));
     }
 
-    /**
- * Random generators are not thread-safe: two threads could get the same ID.
- */
+    /** Random generators are not thread-safe: two threads could get the same ID. */
     private long randomId() {
         synchronized (randomLock) {
             return options.random().nextLong(1, Long.MAX_VALUE);
@@ -148,32 +143,24 @@ public final class Lessor implements AutoCloseable {
                 && why == Rejection.LEASE_EXISTS;
     }
 
-    /**
- * Revokes a lease and deletes its keys.
- */
+    /** Revokes a lease and deletes its keys. */
     public CompletableFuture<Outcome> revoke(long id, AuthInfo auth) {
         return replica.execute(Command.sentBy(auth, new Command.RevokeLease(id)));
     }
 
-    /**
- * Resets a lease to its full TTL, on the leader.
- */
+    /** Resets a lease to its full TTL, on the leader. */
     public CompletableFuture<LeaseResult> keepAlive(long id) {
         return primary.tryKeepAlive(id)
                 .map(CompletableFuture::completedFuture)
                 .orElseGet(() -> keepAlives.submit(id));
     }
 
-    /**
- * Gets the remaining TTL of a lease from the leader.
- */
+    /** Gets the remaining TTL of a lease from the leader. */
     public CompletableFuture<LeaseResult> timeToLive(long id, boolean keys) {
         return ttlRequests.submit(new TimeToLiveRequest(id, keys));
     }
 
-    /**
- * The leases known to this member, sorted by its estimate of their remaining time.
- */
+    /** The leases known to this member, sorted by its estimate of their remaining time. */
     public List<Long> list() {
         record Remaining(long id, Duration time) {}
         return replica.state().leases().grantedFrom(0).stream()
@@ -188,9 +175,7 @@ public final class Lessor implements AutoCloseable {
         return primary.keepAlive(ids);
     }
 
-    /**
- * Serves a forwarded TTL request; empty if this member is not the leader.
- */
+    /** Serves a forwarded TTL request; empty if this member is not the leader. */
     public CompletableFuture<Optional<List<LeaseResult>>> timeToLiveAsLeader(
             TimeToLiveRequest request) {
         return primary.timeToLive(request);
@@ -201,9 +186,7 @@ public final class Lessor implements AutoCloseable {
         return primary.renewed();
     }
 
-    /**
- * Leases expired by this member as the leader.
- */
+    /** Leases expired by this member as the leader. */
     public long expired() {
         return primary.expired();
     }
@@ -215,9 +198,7 @@ public final class Lessor implements AutoCloseable {
         ttlRequests.close();
     }
 
-    /**
- * Runs one round of retries and expiry.
- */
+    /** Runs one round of retries and expiry. */
     void tick() {
         abandonCallsToFormerLeaders();
         var leaderKnown = replica.status().hasLeader();
@@ -226,9 +207,7 @@ public final class Lessor implements AutoCloseable {
         primary.tick();
     }
 
-    /**
- * The scheduled task. Logs an exception, which would otherwise cancel it silently.
- */
+    /** The scheduled task. Logs an exception, which would otherwise cancel it silently. */
     private void run() {
         try {
             tick();

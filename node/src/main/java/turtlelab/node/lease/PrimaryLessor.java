@@ -18,14 +18,18 @@ import turtlelab.node.state.Command;
 import turtlelab.node.state.lease.Lease;
 
 /**
- * The leader's part of the lessor: it serves lease requests and expires leases. <p>A keepalive acknowledged by a deposed leader would be lost on the new one. So leadership is confirmed by ReadIndex (one heartbeat round, shared by all requests), unless a quorum confirmed it within the last {@link #CONFIRMATION_WINDOW}. That is far less than an election timeout, during which followers elect no other leader. To cover a leadership transfer in that window, a new leader delays expiry by the same time.
+ * The leader's part of the lessor: it serves lease requests and expires leases.
+ *
+ * <p>A keepalive acknowledged by a deposed leader would be lost on the new one. So leadership is
+ * confirmed by ReadIndex (one heartbeat round, shared by all requests), unless a quorum confirmed
+ * it within the last {@link #CONFIRMATION_WINDOW}. That is far less than an election timeout,
+ * during which followers elect no other leader. To cover a leadership transfer in that window, a
+ * new leader delays expiry by the same time.
  */
 final class PrimaryLessor {
     static final Duration CONFIRMATION_WINDOW = Duration.ofMillis(100);
 
-    /**
- * Per proposal. Ten proposals a second give etcd's 1000 revocations a second.
- */
+    /** Per proposal. Ten proposals a second give etcd's 1000 revocations a second. */
     private static final int MAX_EXPIRED = 100;
 
     private final Replica replica;
@@ -39,9 +43,7 @@ final class PrimaryLessor {
         this.time = time;
     }
 
-    /**
- * Starts or ends the lease tracking of a term. Engine thread.
- */
+    /** Starts or ends the lease tracking of a term. Engine thread. */
     void roleChanged(RoleChange change) {
         var current = termLeases;
         if (change.role() != RaftRole.LEADER) {
@@ -55,9 +57,7 @@ final class PrimaryLessor {
         return termLeases != null;
     }
 
-    /**
- * Renews a lease if that needs no confirmation by a quorum; otherwise empty.
- */
+    /** Renews a lease if that needs no confirmation by a quorum; otherwise empty. */
     Optional<LeaseResult> tryKeepAlive(long id) {
         var current = termLeases;
         return current != null && current.isConfirmedWithin(CONFIRMATION_WINDOW) && find(id) != null
@@ -70,29 +70,30 @@ final class PrimaryLessor {
         var current = termLeases;
         if (current != null) {
             // Extending is always safe, and a lease must not expire while ReadIndex is pending.
-            ids.stream().map(this::find).filter(Objects::nonNull).forEach(current.deadlines()::renew);
+            ids.stream()
+                    .map(this::find)
+                    .filter(Objects::nonNull)
+                    .forEach(current.deadlines()::renew);
         }
         return whenConfirmed(ids, this::renew);
     }
 
-    /**
- * Returns the remaining TTL of a lease; empty if this member is not the leader.
- */
+    /** Returns the remaining TTL of a lease; empty if this member is not the leader. */
     CompletableFuture<Optional<List<LeaseResult>>> timeToLive(TimeToLiveRequest request) {
-        return whenConfirmed(List.of(request.id()), (termLeases, id) -> describe(termLeases, id, request.keys()));
+        return whenConfirmed(
+                List.of(request.id()),
+                (termLeases, id) -> describe(termLeases, id, request.keys()));
     }
 
-    /**
- * The remaining time of a lease; its full TTL if this member is not the leader.
- */
+    /** The remaining time of a lease; its full TTL if this member is not the leader. */
     Duration remaining(Lease lease) {
         var current = termLeases;
-        return current == null ? Duration.ofSeconds(lease.ttlSeconds()) : current.deadlines().remaining(lease);
+        return current == null
+                ? Duration.ofSeconds(lease.ttlSeconds())
+                : current.deadlines().remaining(lease);
     }
 
-    /**
- * Tracks new leases and proposes to revoke expired ones. Expiry thread.
- */
+    /** Tracks new leases and proposes to revoke expired ones. Expiry thread. */
     void tick() {
         var current = termLeases;
         if (current == null) {
@@ -131,8 +132,10 @@ final class PrimaryLessor {
         if (current == null) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        Supplier<List<LeaseResult>> all = () -> ids.stream().map(id -> handler.apply(current, id)).toList();
-        if (current.isConfirmedWithin(CONFIRMATION_WINDOW) && ids.stream().allMatch(id -> find(id) != null)) {
+        Supplier<List<LeaseResult>> all =
+                () -> ids.stream().map(id -> handler.apply(current, id)).toList();
+        if (current.isConfirmedWithin(CONFIRMATION_WINDOW)
+                && ids.stream().allMatch(id -> find(id) != null)) {
             return CompletableFuture.completedFuture(Optional.of(all.get()));
         }
         var startedAt = time.nanos();

@@ -1,6 +1,4 @@
 package turtlelab.node.lease;
 
-/**
- * A request for the remaining TTL of a lease, and optionally its keys.
- */
+/** A request for the remaining TTL of a lease, and optionally its keys. */
 public record TimeToLiveRequest(long id, boolean keys) {}

@@ -14,7 +14,9 @@ import turtlelab.node.state.Command;
 import turtlelab.node.state.v2.V2Command;
 
 /**
- * A task that expires v2 keys. Every 500 ms the leader proposes to delete the keys that are due by its wall clock, in bounded batches. One proposal is in flight at a time. A lost one is proposed again, since expiry is idempotent.
+ * A task that expires v2 keys. Every 500 ms the leader proposes to delete the keys that are due by
+ * its wall clock, in bounded batches. One proposal is in flight at a time. A lost one is proposed
+ * again, since expiry is idempotent.
  */
 public final class V2Expiry implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(V2Expiry.class);
@@ -33,9 +35,7 @@ public final class V2Expiry implements AutoCloseable {
         this.time = time;
     }
 
-    /**
- * Starts the task on its own thread. On a follower it only checks the role.
- */
+    /** Starts the task on its own thread. On a follower it only checks the role. */
     public static V2Expiry start(Replica replica, TimeSource time) {
         var expiry = new V2Expiry(replica, time);
         var _ =
@@ -44,9 +44,7 @@ public final class V2Expiry implements AutoCloseable {
         return expiry;
     }
 
-    /**
- * The scheduled task. Logs an exception, which would otherwise cancel it silently.
- */
+    /** The scheduled task. Logs an exception, which would otherwise cancel it silently. */
     private void run() {
         try {
             tick();
@@ -56,9 +54,7 @@ public final class V2Expiry implements AutoCloseable {
         }
     }
 
-    /**
- * Proposes an expiry unless one is in flight.
- */
+    /** Proposes an expiry unless one is in flight. */
     void tick() {
         if (inFlight.isDone()) {
             inFlight = expireDueKeys();
@@ -71,7 +67,8 @@ public final class V2Expiry implements AutoCloseable {
                 || replica.state().v2().nextExpirationMillis() > now) {
             return DONE;
         }
-        return replica.execute(new Command.V2(new V2Command.Expire(now))).thenCompose(this::continueAfter);
+        return replica.execute(new Command.V2(new V2Command.Expire(now)))
+                .thenCompose(this::continueAfter);
     }
 
     private CompletableFuture<?> continueAfter(Outcome outcome) {

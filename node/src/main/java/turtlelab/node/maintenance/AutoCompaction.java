@@ -4,18 +4,16 @@ import java.util.concurrent.ExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import turtlelab.node.base.TimeSource;
-import turtlelab.node.base.work.BackgroundTask;
+import turtlelab.node.base.concurrent.BackgroundTask;
 import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.replica.Replica;
+import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.Rejection;
-import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.auth.AuthInfo;
 
-/**
- * The leader's automatic compaction task. Runs on thread {@code auto-compaction}.
- */
+/** The leader's automatic compaction task. Runs on thread {@code auto-compaction}. */
 public final class AutoCompaction {
     private static final Logger LOG = LoggerFactory.getLogger(AutoCompaction.class);
 
@@ -31,10 +29,9 @@ public final class AutoCompaction {
                 });
     }
 
-    /**
- * Compacts if a compaction is due.
- */
-    static void compactIfDue(Replica replica, AutoCompactor compactor, TimeSource time) throws InterruptedException {
+    /** Compacts if a compaction is due. */
+    static void compactIfDue(Replica replica, AutoCompactor compactor, TimeSource time)
+            throws InterruptedException {
         var isLeader = replica.status().role() == RaftRole.LEADER;
         var due = compactor.poll(time.nanos(), replica.state().kv().revision(), isLeader);
         if (due.isEmpty()) {
@@ -46,8 +43,7 @@ public final class AutoCompaction {
             compactor.compacted(time.nanos(), revision);
             LOG.info("auto compaction to revision {} completed", revision);
         } else {
-            LOG.warn(
-                    "auto compaction to revision {} failed, will retry: {}", revision, outcome);
+            LOG.warn("auto compaction to revision {} failed, will retry: {}", revision, outcome);
         }
     }
 

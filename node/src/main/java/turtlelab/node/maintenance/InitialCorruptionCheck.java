@@ -16,7 +16,8 @@ import turtlelab.node.state.KvHash;
 import turtlelab.node.state.KvHash.Hashed;
 
 /**
- * The comparison of the whole key space before a member starts, enabled by etcd's flag. The checks that run by default are in {@link turtlelab.node.maintenance.compare}.
+ * The comparison of the whole key space before a member starts, enabled by etcd's flag. The checks
+ * that run by default are in {@link turtlelab.node.maintenance.corruption}.
  */
 public final class InitialCorruptionCheck {
     private static final Logger LOG = LoggerFactory.getLogger(InitialCorruptionCheck.class);
@@ -40,7 +41,8 @@ public final class InitialCorruptionCheck {
         return differing;
     }
 
-    private static Map<MemberId, Hashed> others(Replica replica, PeerHashClient peers, long revision) {
+    private static Map<MemberId, Hashed> others(
+            Replica replica, PeerHashClient peers, long revision) {
         var futures = new HashMap<MemberId, CompletableFuture<Optional<Hashed>>>();
         for (var member : replica.state().members().list()) {
             if (!member.id().equals(replica.self())) {
@@ -57,10 +59,13 @@ public final class InitialCorruptionCheck {
                 replica.maintenance()
                         .kvHash(0)
                         .<Optional<KvHash>>thenApply(Optional::of)
-                        .completeOnTimeout(Optional.empty(), HASH_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                        .completeOnTimeout(
+                                Optional.empty(), HASH_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                         .exceptionally(
                                 failure -> {
-                                    LOG.error("cannot compute the hash of this member's data", failure);
+                                    LOG.error(
+                                            "cannot compute the hash of this member's data",
+                                            failure);
                                     return Optional.empty();
                                 });
         return future.join()

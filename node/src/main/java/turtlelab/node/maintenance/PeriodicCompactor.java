@@ -5,7 +5,9 @@ import java.util.ArrayDeque;
 import java.util.OptionalLong;
 
 /**
- * A policy that retains the history of a period. It samples the revision ten times per period, or per hour if the period is longer. Once per period or hour it compacts to the revision sampled a period ago.
+ * A policy that retains the history of a period. It samples the revision ten times per period, or
+ * per hour if the period is longer. Once per period or hour it compacts to the revision sampled a
+ * period ago.
  */
 public final class PeriodicCompactor implements AutoCompactor {
     private static final Duration MAX_INTERVAL = Duration.ofHours(1);
@@ -18,9 +20,7 @@ public final class PeriodicCompactor implements AutoCompactor {
     private long since;
     private Duration wait;
 
-    /**
- * Starts at a clock reading and a store revision.
- */
+    /** Starts at a clock reading and a store revision. */
     public PeriodicCompactor(Duration period, long nanos, long revision) {
         this.interval = period.compareTo(MAX_INTERVAL) > 0 ? MAX_INTERVAL : period;
         this.pollInterval = interval.dividedBy(SAMPLES_PER_INTERVAL);

@@ -3,9 +3,7 @@ package turtlelab.node.maintenance;
 import java.time.Duration;
 import java.util.OptionalLong;
 
-/**
- * A policy that retains a number of revisions. Polled every five minutes.
- */
+/** A policy that retains a number of revisions. Polled every five minutes. */
 public final class RevisionCompactor implements AutoCompactor {
     private static final Duration POLL_INTERVAL = Duration.ofMinutes(5);
 

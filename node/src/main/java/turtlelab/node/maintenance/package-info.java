@@ -1,6 +1,4 @@
-/**
- * Background maintenance: auto compaction and corruption checks.
- */
+/** Background maintenance: auto compaction and corruption checks. */
 @NullMarked
 package turtlelab.node.maintenance;
 

@@ -5,14 +5,15 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import turtlelab.node.base.work.BackgroundTask;
+import turtlelab.node.base.concurrent.BackgroundTask;
 import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.Command;
 
 /**
- * The leader's task that sets the cluster version: the lowest until every member has been seen, then this program's. Runs on thread {@code cluster-version}.
+ * The leader's task that sets the cluster version: the lowest until every member has been seen,
+ * then this program's. Runs on thread {@code cluster-version}.
  */
 public final class ClusterVersionMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterVersionMonitor.class);
@@ -31,7 +32,8 @@ public final class ClusterVersionMonitor {
     }
 
     public static BackgroundTask start(Replica replica, PeerConnectivity connectivity) {
-        return BackgroundTask.start("cluster-version", new ClusterVersionMonitor(replica, connectivity)::run);
+        return BackgroundTask.start(
+                "cluster-version", new ClusterVersionMonitor(replica, connectivity)::run);
     }
 
     private void run(BackgroundTask task) throws InterruptedException {
@@ -44,10 +46,13 @@ public final class ClusterVersionMonitor {
     }
 
     /**
- * The first decision takes a v2 index, so it must follow a new node's publication at once, as in etcd. Otherwise a fast client's first key would take that index.
- */
+     * The first decision takes a v2 index, so it must follow a new node's publication at once, as
+     * in etcd. Otherwise a fast client's first key would take that index.
+     */
     static Duration pollInterval(Replica replica) {
-        return replica.state().clusterVersion().equals(UNDECIDED) ? INITIAL_INTERVAL : POLL_INTERVAL;
+        return replica.state().clusterVersion().equals(UNDECIDED)
+                ? INITIAL_INTERVAL
+                : POLL_INTERVAL;
     }
 
     /** What this member should set the version to now; empty for most of the time. */

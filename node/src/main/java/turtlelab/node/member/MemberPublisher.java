@@ -5,13 +5,14 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import turtlelab.node.base.work.BackgroundTask;
+import turtlelab.node.base.concurrent.BackgroundTask;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.Command;
 
 /**
- * A task that publishes this member's name and client URLs at every start, retrying until they are applied. Runs on thread {@code publisher}.
+ * A task that publishes this member's name and client URLs at every start, retrying until they are
+ * applied. Runs on thread {@code publisher}.
  */
 public final class MemberPublisher {
     private static final Logger LOG = LoggerFactory.getLogger(MemberPublisher.class);

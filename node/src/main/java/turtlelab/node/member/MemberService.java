@@ -9,12 +9,12 @@ import turtlelab.node.state.MemberTable;
 import turtlelab.node.state.Rejection;
 
 /**
- * The membership service shared by gRPC, the gateway and v2. It validates URLs, applies etcd's strict reconfiguration check and learner rules, and derives new member IDs from the clock. Futures complete within the request deadline.
+ * The membership service shared by gRPC, the gateway and v2. It validates URLs, applies etcd's
+ * strict reconfiguration check and learner rules, and derives new member IDs from the clock.
+ * Futures complete within the request deadline.
  */
 public interface MemberService {
-    /**
- * All members in the applied state, ascending by ID.
- */
+    /** All members in the applied state, ascending by ID. */
     MemberTable list();
 
     /** The leader as a member; empty when none is known. */
@@ -30,9 +30,7 @@ public interface MemberService {
 
     /** How a membership request ended. */
     sealed interface Response {
-        /**
- * The change was applied; {@code member} is its subject, in its last state if removed.
- */
+        /** The change was applied; {@code member} is its subject, in its last state if removed. */
         record Changed(MemberTable.MemberInfo member, MemberTable members) implements Response {}
 
         /** Refused by a rule; {@code detail} is empty or says which URL or count is wrong. */
@@ -41,9 +39,7 @@ public interface MemberService {
         /** Was removed earlier and can never come back (v2 answers 410). */
         record AlreadyRemoved(MemberId id) implements Response {}
 
-        /**
- * The change was not applied, or its outcome is unknown.
- */
+        /** The change was not applied, or its outcome is unknown. */
         record Failed(Outcome.Change outcome) implements Response {}
     }
 }

@@ -3,7 +3,7 @@ package turtlelab.node.member;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import turtlelab.join.quorum.Voters;
+import turtlelab.common.quorum.Voters;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.RaftStatus;
 import turtlelab.node.state.MemberTable;
@@ -11,7 +11,8 @@ import turtlelab.node.state.MemberTable.MemberInfo;
 import turtlelab.node.state.Rejection;
 
 /**
- * etcd's strict reconfiguration check, which rejects changes that could lose quorum. A pure function of the current membership and connections.
+ * etcd's strict reconfiguration check, which rejects changes that could lose quorum. A pure
+ * function of the current membership and connections.
  */
 final class ReconfigurationGuard {
     private static final Duration MIN_CONNECTED_TIME = Duration.ofSeconds(5);
@@ -60,9 +61,7 @@ final class ReconfigurationGuard {
                 : Optional.empty();
     }
 
-    /**
- * Leader only, since only the leader knows a learner's progress.
- */
+    /** Leader only, since only the leader knows a learner's progress. */
     Optional<Rejection> refusePromote(MemberTable members, RaftStatus leader, MemberId id) {
         var progress = leader.progress().get(id);
         if (progress != null && progress.matchIndex() < leader.lastIndex() * READY_FRACTION) {
@@ -89,7 +88,10 @@ final class ReconfigurationGuard {
 
     private boolean steady(MemberId id) {
         return id.equals(self)
-                || connectivity.activeFor(id).filter(up -> up.compareTo(MIN_CONNECTED_TIME) > 0).isPresent();
+                || connectivity
+                        .activeFor(id)
+                        .filter(up -> up.compareTo(MIN_CONNECTED_TIME) > 0)
+                        .isPresent();
     }
 
     private static List<MemberInfo> voters(MemberTable members) {

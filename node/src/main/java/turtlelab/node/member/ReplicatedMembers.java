@@ -15,23 +15,19 @@ import turtlelab.node.consensus.ChangeRefusal;
 import turtlelab.node.consensus.MembershipChange;
 import turtlelab.node.consensus.RaftRefusal;
 import turtlelab.node.consensus.RaftRole;
+import turtlelab.node.member.MemberService.Response.AlreadyRemoved;
 import turtlelab.node.member.MemberService.Response.Changed;
 import turtlelab.node.member.MemberService.Response.Failed;
 import turtlelab.node.member.MemberService.Response.Refused;
-import turtlelab.node.member.MemberService.Response.AlreadyRemoved;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.MemberTable;
 import turtlelab.node.state.MemberTable.MemberInfo;
 import turtlelab.node.state.Rejection;
 
-/**
- * The membership service on top of the replica. Thread-safe; never blocks.
- */
+/** The membership service on top of the replica. Thread-safe; never blocks. */
 public final class ReplicatedMembers implements MemberService {
-    /**
- * The number and delay of retries while another change is in progress.
- */
+    /** The number and delay of retries while another change is in progress. */
     private static final int MAX_RETRIES = 15;
 
     private static final Executor RETRY_DELAY =
@@ -43,10 +39,9 @@ public final class ReplicatedMembers implements MemberService {
     private final TimeSource time;
     private final LongAdder promotions = new LongAdder();
 
-    /**
- * The dependencies other than the replica.
- */
-    public record Dependencies(PeerConnectivity connectivity, PromotionForwarder forwarder, TimeSource time) {}
+    /** The dependencies other than the replica. */
+    public record Dependencies(
+            PeerConnectivity connectivity, PromotionForwarder forwarder, TimeSource time) {}
 
     /**
      * Members of a replica.
@@ -148,10 +143,9 @@ public final class ReplicatedMembers implements MemberService {
         return promotions.sum();
     }
 
-    /**
- * The leader has applied it; ReadIndex ensures that this member has too.
- */
-    private CompletableFuture<Response> afterPromotion(PromotionForwarder.Reply reply, MemberId id) {
+    /** The leader has applied it; ReadIndex ensures that this member has too. */
+    private CompletableFuture<Response> afterPromotion(
+            PromotionForwarder.Reply reply, MemberId id) {
         if (!reply.reached()) {
             return response(new Failed(new Outcome.Change.Unknown(Outcome.Reason.TIMED_OUT)));
         }
@@ -162,8 +156,9 @@ public final class ReplicatedMembers implements MemberService {
     }
 
     /**
- * A client may request the next change before the leader's Raft core has seen the previous one complete. Retries cover that moment, and run the guards again.
- */
+     * A client may request the next change before the leader's Raft core has seen the previous one
+     * complete. Retries cover that moment, and run the guards again.
+     */
     private static CompletableFuture<Response> withRetries(
             Supplier<CompletableFuture<Response>> attempt, int retries) {
         return attempt.get()
@@ -185,9 +180,7 @@ public final class ReplicatedMembers implements MemberService {
                 && reason == RaftRefusal.CHANGE_IN_PROGRESS;
     }
 
-    /**
- * No member has ID 0, and the log accepts no change without a member.
- */
+    /** No member has ID 0, and the log accepts no change without a member. */
     private CompletableFuture<Response> change(MembershipChange change) {
         if (change.id().isNone()) {
             return refused(Rejection.MEMBER_NOT_FOUND);

@@ -1,5 +1,6 @@
 /**
- * Adding, promoting, updating and removing members, the checks on each, and publishing member attributes.
+ * Adding, promoting, updating and removing members, the checks on each, and publishing member
+ * attributes.
  */
 @NullMarked
 package turtlelab.node.member;

@@ -5,15 +5,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import turtlelab.node.base.DurationHistogram;
 import turtlelab.node.base.HeapShares;
 import turtlelab.node.base.TimeSource;
-import turtlelab.node.base.work.WorkerFactory;
-import turtlelab.node.base.work.SerialWorker;
+import turtlelab.node.base.concurrent.SerialWorker;
+import turtlelab.node.base.concurrent.WorkerFactory;
 import turtlelab.node.consensus.FatalHandler;
 import turtlelab.node.storage.SnapshotMetadata;
 import turtlelab.node.storage.Storage;
 import turtlelab.node.storage.StorageRetiredException;
 
 /**
- * A scheduler of the state file's commits and syncs. Neither is urgent, since the WAL has everything. After responding, the apply thread commits to the page cache once enough data or time has accumulated. Thread {@code storage} syncs less often; the log may be truncated only up to the last sync.
+ * A scheduler of the state file's commits and syncs. Neither is urgent, since the WAL has
+ * everything. After responding, the apply thread commits to the page cache once enough data or time
+ * has accumulated. Thread {@code storage} syncs less often; the log may be truncated only up to the
+ * last sync.
  */
 final class CommitScheduler implements AutoCloseable {
     private static final int COMMIT_ENTRIES = 4096;
@@ -52,9 +55,7 @@ final class CommitScheduler implements AutoCloseable {
         return storage;
     }
 
-    /**
- * Switches to a new file. The old one is closed once its readers are done.
- */
+    /** Switches to a new file. The old one is closed once its readers are done. */
     void replace(Storage next) {
         var old = storage;
         storage = next;
@@ -88,8 +89,9 @@ final class CommitScheduler implements AutoCloseable {
     }
 
     /**
- * The WAL retains whatever is not synced here, so the byte limit keeps it short with large writes.
- */
+     * The WAL retains whatever is not synced here, so the byte limit keeps it short with large
+     * writes.
+     */
     private boolean isSyncDue() {
         return committedIndex - syncIndex >= SYNC_ENTRIES
                 || unsyncedBytes >= SYNC_BYTES
@@ -127,8 +129,9 @@ final class CommitScheduler implements AutoCloseable {
     }
 
     /**
- * Syncs the last commit now. Any thread but the apply thread. A failure always stops the node: the OS reports it only once, and the next sync would succeed.
- */
+     * Syncs the last commit now. Any thread but the apply thread. A failure always stops the node:
+     * the OS reports it only once, and the next sync would succeed.
+     */
     void syncNow() {
         var file = storage;
         synchronized (syncing) {

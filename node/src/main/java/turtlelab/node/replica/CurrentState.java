@@ -4,26 +4,27 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.state.ResponseBudget;
 import turtlelab.node.state.KvCounters;
 import turtlelab.node.state.KvHash;
 import turtlelab.node.state.MemberTable;
 import turtlelab.node.state.ReplicatedState;
+import turtlelab.node.state.ResponseBudget;
 import turtlelab.node.state.StateView;
 import turtlelab.node.state.alarm.RaisedAlarm;
 import turtlelab.node.state.auth.Accounts;
-import turtlelab.node.state.kv.KvResponse;
-import turtlelab.node.state.kv.KvView;
-import turtlelab.node.state.kv.Operation;
-import turtlelab.node.state.kv.index.KeyMemory;
+import turtlelab.node.state.corruption.RevisionSpan;
 import turtlelab.node.state.lease.LeaseView;
-import turtlelab.node.state.sum.RevisionSpan;
+import turtlelab.node.state.mvcc.KvResponse;
+import turtlelab.node.state.mvcc.KvView;
+import turtlelab.node.state.mvcc.Operation;
+import turtlelab.node.state.mvcc.index.KeyMemory;
 import turtlelab.node.state.v2.V2View;
 import turtlelab.node.state.v2.auth.V2AuthView;
 import turtlelab.node.storage.StorageRetiredException;
 
 /**
- * A view of the current state that stays valid while a leader's snapshot replaces it: a read that finds the old state retired is retried on the new one.
+ * A view of the current state that stays valid while a leader's snapshot replaces it: a read that
+ * finds the old state retired is retried on the new one.
  */
 final class CurrentState implements StateView {
     private final ApplyNotifier published = new ApplyNotifier();
@@ -42,17 +43,13 @@ final class CurrentState implements StateView {
         published.signal();
     }
 
-    /**
- * Makes everything up to a log index visible to readers, and notifies the listeners.
- */
+    /** Makes everything up to a log index visible to readers, and notifies the listeners. */
     void publish(long appliedIndex) {
         state.publish(appliedIndex);
         published.signal();
     }
 
-    /**
- * Adds a listener that runs whenever new state is readable.
- */
+    /** Adds a listener that runs whenever new state is readable. */
     void onPublication(Runnable listener) {
         published.add(listener);
     }

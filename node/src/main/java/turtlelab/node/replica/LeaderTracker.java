@@ -15,9 +15,7 @@ import turtlelab.node.consensus.Consensus;
 import turtlelab.node.consensus.RaftRefusal;
 import turtlelab.node.consensus.StateMachine.RoleChange;
 
-/**
- * A tracker of the leader known to this member, with listeners for role changes. Thread-safe.
- */
+/** A tracker of the leader known to this member, with listeners for role changes. Thread-safe. */
 final class LeaderTracker {
     private final TimeSource time;
     private final List<Consumer<RoleChange>> listeners = new CopyOnWriteArrayList<>();
@@ -38,9 +36,7 @@ final class LeaderTracker {
         consensus = engine;
     }
 
-    /**
- * Adds a listener, which gets the current role at once, if any, and every later change.
- */
+    /** Adds a listener, which gets the current role at once, if any, and every later change. */
     void listen(Consumer<RoleChange> listener) {
         synchronized (listeners) { // else a change could overtake the initial role
             listeners.add(listener);
@@ -71,17 +67,14 @@ final class LeaderTracker {
         return leader().isNone() ? null : consensus;
     }
 
-    /**
- * Null until the engine is connected.
- */
+    /** Null until the engine is connected. */
     @Nullable Consensus consensus() {
         return consensus;
     }
 
-    /**
- * Transfers leadership; completes with empty on success.
- */
-    CompletableFuture<Optional<RaftRefusal>> transfer(MemberId to, CompletionExecutor completions, Duration timeout) {
+    /** Transfers leadership; completes with empty on success. */
+    CompletableFuture<Optional<RaftRefusal>> transfer(
+            MemberId to, CompletionExecutor completions, Duration timeout) {
         var engine = consensus;
         if (engine == null) {
             return CompletableFuture.completedFuture(Optional.of(RaftRefusal.NOT_LEADER));

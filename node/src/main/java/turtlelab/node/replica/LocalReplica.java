@@ -10,39 +10,45 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import turtlelab.node.base.ClusterId;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.base.work.PeriodicTask;
-import turtlelab.node.base.work.WorkerFactory;
-import turtlelab.node.base.work.ThreadWorkerFactory;
+import turtlelab.node.base.concurrent.PeriodicTask;
+import turtlelab.node.base.concurrent.ThreadWorkerFactory;
+import turtlelab.node.base.concurrent.WorkerFactory;
 import turtlelab.node.consensus.Consensus;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.Membership;
 import turtlelab.node.consensus.MembershipChange;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.RaftRefusal;
 import turtlelab.node.consensus.RaftSnapshotMeta;
 import turtlelab.node.consensus.RaftSnapshotReader;
 import turtlelab.node.consensus.RaftSnapshotWriter;
-import turtlelab.node.consensus.StateMachine;
 import turtlelab.node.consensus.RaftStatus;
-import turtlelab.node.replica.upkeep.DirectMemory;
-import turtlelab.node.replica.upkeep.QuotaMonitor;
-import turtlelab.node.replica.upkeep.StoreMaintenance;
-import turtlelab.node.replica.upkeep.Maintenance;
-import turtlelab.node.replica.wire.CommandCodec;
-import turtlelab.node.replica.wire.ProposalId;
-import turtlelab.node.state.ResponseBudget;
+import turtlelab.node.consensus.StateMachine;
+import turtlelab.node.replica.codec.CommandCodec;
+import turtlelab.node.replica.codec.ProposalId;
+import turtlelab.node.replica.maintenance.DirectMemory;
+import turtlelab.node.replica.maintenance.Maintenance;
+import turtlelab.node.replica.maintenance.QuotaMonitor;
+import turtlelab.node.replica.maintenance.StoreMaintenance;
+import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.Rejection;
-import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.ReplicatedState;
+import turtlelab.node.state.ResponseBudget;
 import turtlelab.node.state.StateView;
-import turtlelab.node.state.kv.KvStore;
+import turtlelab.node.state.mvcc.KvStore;
 import turtlelab.node.storage.StateSnapshotReader;
 import turtlelab.node.storage.Storage;
 import turtlelab.node.storage.UnfinishedChange;
 
 /**
- * The link between consensus and state on one member. As a {@link Replica} it gives every command an ID and returns the result of this member's own apply to the proposer. As a {@link StateMachine} it applies entries; at the end of a batch it publishes the state and completes the proposals, and writes to disk afterwards. <p>Lifecycle: {@link #open}, start the engine with it, {@link #connect}; to shut down, stop the engine first, then {@link #close}.
+ * The link between consensus and state on one member. As a {@link Replica} it gives every command
+ * an ID and returns the result of this member's own apply to the proposer. As a {@link
+ * StateMachine} it applies entries; at the end of a batch it publishes the state and completes the
+ * proposals, and writes to disk afterwards.
+ *
+ * <p>Lifecycle: {@link #open}, start the engine with it, {@link #connect}; to shut down, stop the
+ * engine first, then {@link #close}.
  */
 public final class LocalReplica implements Replica, StateMachine, AutoCloseable {
     private static final Duration TICK = Duration.ofMillis(100);
@@ -70,7 +76,8 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
 
     private volatile Consumer<Command.LogIn> logins = _ -> {};
 
-    private LocalReplica(ReplicaSettings settings, Storage storage, WorkerFactory workers) throws IOException {
+    private LocalReplica(ReplicaSettings settings, Storage storage, WorkerFactory workers)
+            throws IOException {
         var time = settings.time();
         this.settings = settings;
         this.commits = new CommitScheduler(storage, workers, time, settings.fatal());
@@ -82,7 +89,9 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
         this.applyMetrics = new ApplyMetrics(time);
         this.leaderTracker = new LeaderTracker(time.ofCluster());
         this.tracker = new ProposalTracker(settings.self(), leaderTracker, completions);
-        this.reads = new ReadIndexBatcher(leaderTracker, completions, settings.requestTimeout().toNanos());
+        this.reads =
+                new ReadIndexBatcher(
+                        leaderTracker, completions, settings.requestTimeout().toNanos());
         // IDs must differ from those that this member proposed before a restart.
         this.sequence = new AtomicLong(time.now().toEpochMilli() << 20);
         var access = new ReplicaMaintenanceAccess(this, commits, state, leaderTracker);
@@ -108,11 +117,9 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
         return open(settings, storage, ThreadWorkerFactory.INSTANCE);
     }
 
-    /**
- * The same with a custom factory for the background workers.
- */
-    public static LocalReplica open(ReplicaSettings settings, Storage storage, WorkerFactory workers)
-            throws IOException {
+    /** The same with a custom factory for the background workers. */
+    public static LocalReplica open(
+            ReplicaSettings settings, Storage storage, WorkerFactory workers) throws IOException {
         return new LocalReplica(settings, storage, workers);
     }
 
@@ -122,9 +129,7 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
         timer.wake();
     }
 
-    /**
- * Adds a listener for changes of role, term or leader. Engine thread; it must not block.
- */
+    /** Adds a listener for changes of role, term or leader. Engine thread; it must not block. */
     public void onRoleChange(Consumer<RoleChange> listener) {
         leaderTracker.listen(listener);
     }
@@ -134,9 +139,7 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
         state.onPublication(listener);
     }
 
-    /**
- * Sets the listener for logins, which runs on the apply thread.
- */
+    /** Sets the listener for logins, which runs on the apply thread. */
     public void onLogin(Consumer<Command.LogIn> listener) {
         logins = listener;
     }
@@ -227,7 +230,9 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
     @Override
     public RaftStatus status() {
         var engine = leaderTracker.consensus();
-        return engine == null ? SnapshotConversions.notStarted(settings.self(), recovered) : engine.status();
+        return engine == null
+                ? SnapshotConversions.notStarted(settings.self(), recovered)
+                : engine.status();
     }
 
     @Override
@@ -260,9 +265,7 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
         applied = new AppliedState(entry.position(), applied.membership());
     }
 
-    /**
- * {@link #applied} refers to the previous entry until this one is done.
- */
+    /** {@link #applied} refers to the previous entry until this one is done. */
     private void applyCommand(RaftEntry entry) {
         var proposal = ProposalTracker.decode(entry);
         var budget = tracker.budgetOf(proposal.id());
@@ -273,7 +276,8 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
             logins.accept(login);
         }
         maintenance.checkpoint(command, entry.index()).ifPresent(batch::add);
-        if (tracker.applied(proposal.id()) instanceof PendingProposal.Body.OfCommand(_, _, var future)) {
+        if (tracker.applied(proposal.id())
+                instanceof PendingProposal.Body.OfCommand(_, _, var future)) {
             var outcome = new Outcome.Applied(result, entry.index(), entry.term());
             batch.add(() -> future.complete(outcome));
         }
@@ -313,7 +317,8 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
 
     @Override
     public RaftSnapshotReader capture() {
-        return SnapshotConversions.reader(new RaftSnapshotMeta(applied.position(), applied.membership()), snapshot());
+        return SnapshotConversions.reader(
+                new RaftSnapshotMeta(applied.position(), applied.membership()), snapshot());
     }
 
     StateSnapshotReader snapshot() {
@@ -323,7 +328,8 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
 
     @Override
     public RaftSnapshotWriter receive(RaftSnapshotMeta mark) throws IOException {
-        return SnapshotConversions.writer(mark, commits.storage(), applyMetrics.receiver(this::install));
+        return SnapshotConversions.writer(
+                mark, commits.storage(), applyMetrics.receiver(this::install));
     }
 
     @Override
@@ -338,8 +344,8 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
     }
 
     /**
- * Rejects new requests, fails pending ones and syncs the state. The engine must have stopped.
- */
+     * Rejects new requests, fails pending ones and syncs the state. The engine must have stopped.
+     */
     @Override
     public void close() {
         if (closed) {
@@ -359,25 +365,19 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
         }
     }
 
-    /**
- * Flushes in the middle of a large command.
- */
+    /** Flushes in the middle of a large command. */
     private void writePart(UnfinishedChange command) {
         state.get().save();
         commits.storage().commitPart(SnapshotConversions.mark(applied), command);
     }
 
-    /**
- * Commits the applied state with its log position and membership. Apply thread.
- */
+    /** Commits the applied state with its log position and membership. Apply thread. */
     void commit() {
         state.get().save();
         commits.commit(SnapshotConversions.mark(applied));
     }
 
-    /**
- * Commits, and reclaims the file's free space. Apply thread.
- */
+    /** Commits, and reclaims the file's free space. Apply thread. */
     void shrink() {
         state.get().save();
         commits.storage().shrink(SnapshotConversions.mark(applied));

@@ -10,20 +10,17 @@ import turtlelab.node.consensus.RaftRefusal;
 import turtlelab.node.state.ResponseBudget;
 
 /**
- * A proposal that a caller waits for. Atomic stage transitions ensure that only one thread proposes or completes it.
+ * A proposal that a caller waits for. Atomic stage transitions ensure that only one thread proposes
+ * or completes it.
  */
 final class PendingProposal {
     /** Where a proposal is. */
     enum Stage {
-        /**
- * In no log: proposed when there is a leader, or failed at the deadline.
- */
+        /** In no log: proposed when there is a leader, or failed at the deadline. */
         WAITING,
         /** Handed to consensus: it may be in a log. */
         PROPOSED,
-        /**
- * Completed, with any outcome.
- */
+        /** Completed, with any outcome. */
         COMPLETED
     }
 
@@ -32,15 +29,11 @@ final class PendingProposal {
     private final long deadline;
     private volatile long proposedAt;
 
-    /**
- * The proposed content and the future for its outcome.
- */
+    /** The proposed content and the future for its outcome. */
     sealed interface Body {
         int size();
 
-        /**
- * A state machine command, with the memory budget for its response.
- */
+        /** A state machine command, with the memory budget for its response. */
         record OfCommand(Bytes encoded, ResponseBudget budget, CompletableFuture<Outcome> future)
                 implements Body {
             @Override
@@ -50,8 +43,9 @@ final class PendingProposal {
         }
 
         /**
- * A membership change with its ID as context. Valid only in the given term, unless that is 0.
- */
+         * A membership change with its ID as context. Valid only in the given term, unless that is
+         * 0.
+         */
         record OfChange(
                 MembershipChange change,
                 Bytes context,
@@ -86,9 +80,7 @@ final class PendingProposal {
         return stage.get() == Stage.WAITING;
     }
 
-    /**
- * Hands it to consensus unless it is already proposed or completed.
- */
+    /** Hands it to consensus unless it is already proposed or completed. */
     void propose(Consensus consensus, long now, Consumer<RaftRefusal> refused) {
         if (!isWaiting()) {
             return;
@@ -110,8 +102,8 @@ final class PendingProposal {
     }
 
     /**
- * Claims the right to complete it. Returns the previous stage; COMPLETED if already claimed.
- */
+     * Claims the right to complete it. Returns the previous stage; COMPLETED if already claimed.
+     */
     Stage finish() {
         return stage.getAndSet(Stage.COMPLETED);
     }

@@ -7,21 +7,24 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.Membership;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.RaftRefusal;
 import turtlelab.node.consensus.StateMachine.AppliedChange;
-import turtlelab.node.replica.wire.CommandCodec;
-import turtlelab.node.replica.wire.MalformedCommandException;
-import turtlelab.node.replica.wire.ProposalId;
-import turtlelab.node.state.ResponseBudget;
+import turtlelab.node.replica.codec.CommandCodec;
+import turtlelab.node.replica.codec.MalformedCommandException;
+import turtlelab.node.replica.codec.ProposalId;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.Rejection;
+import turtlelab.node.state.ResponseBudget;
 import turtlelab.node.state.auth.AuthInfo;
-import turtlelab.node.state.kv.OperationValidator;
+import turtlelab.node.state.mvcc.OperationValidator;
 
 /**
- * A tracker of this member's pending proposals, by sequence number. A proposal that consensus rejects for lack of a leader is in no log, so it safely waits for the next leader. At its deadline a proposal fails as not applied if it never reached a log, and as unknown otherwise. Thread-safe.
+ * A tracker of this member's pending proposals, by sequence number. A proposal that consensus
+ * rejects for lack of a leader is in no log, so it safely waits for the next leader. At its
+ * deadline a proposal fails as not applied if it never reached a log, and as unknown otherwise.
+ * Thread-safe.
  */
 final class ProposalTracker {
     private final MemberId self;
@@ -50,17 +53,15 @@ final class ProposalTracker {
         tryPropose(sequence, proposal);
     }
 
-    /**
- * Removes an applied proposal. Returns its body if a local caller still waits for it.
- */
+    /** Removes an applied proposal. Returns its body if a local caller still waits for it. */
     PendingProposal.@Nullable Body applied(ProposalId id) {
         var proposal = id.origin().equals(self) ? remove(id.sequence()) : null;
-        return proposal == null || proposal.finish() == PendingProposal.Stage.COMPLETED ? null : proposal.body();
+        return proposal == null || proposal.finish() == PendingProposal.Stage.COMPLETED
+                ? null
+                : proposal.body();
     }
 
-    /**
- * The memory budget for a proposal's response, if a local caller waits for it.
- */
+    /** The memory budget for a proposal's response, if a local caller waits for it. */
     ResponseBudget budgetOf(ProposalId id) {
         var proposal = id.origin().equals(self) ? pending.get(id.sequence()) : null;
         return proposal != null && proposal.body() instanceof PendingProposal.Body.OfCommand command
@@ -69,11 +70,12 @@ final class ProposalTracker {
     }
 
     /**
- * Handles an applied membership change. Returns the completion for a waiting caller, if any.
- */
+     * Handles an applied membership change. Returns the completion for a waiting caller, if any.
+     */
     Optional<Runnable> changed(AppliedChange change, Membership after) {
         var id = ProposalId.ofContext(change.context()).orElse(null);
-        if (id == null || !(applied(id) instanceof PendingProposal.Body.OfChange(_, _, _, var future))) {
+        if (id == null
+                || !(applied(id) instanceof PendingProposal.Body.OfChange(_, _, _, var future))) {
             return Optional.empty();
         }
         Outcome.Change outcome =
@@ -83,9 +85,7 @@ final class ProposalTracker {
         return Optional.of(() -> future.complete(outcome));
     }
 
-    /**
- * Proposes the waiting proposals and expires the overdue ones. Timer thread.
- */
+    /** Proposes the waiting proposals and expires the overdue ones. Timer thread. */
     void tick() {
         var now = leaderTracker.time().nanos();
         pending.forEach(
@@ -98,9 +98,7 @@ final class ProposalTracker {
                 });
     }
 
-    /**
- * Rejects new proposals and fails the pending ones.
- */
+    /** Rejects new proposals and fails the pending ones. */
     void close() {
         closed = true;
         pending.forEach(this::expire);
@@ -115,8 +113,9 @@ final class ProposalTracker {
     }
 
     /**
- * The rejection callback must not reference the proposal: consensus retains thousands of callbacks for forwarded proposals, since it never learns of their success.
- */
+     * The rejection callback must not reference the proposal: consensus retains thousands of
+     * callbacks for forwarded proposals, since it never learns of their success.
+     */
     private void tryPropose(long sequence, PendingProposal proposal) {
         var consensus = leaderTracker.consensusWithLeader();
         if (consensus != null) {
@@ -132,7 +131,8 @@ final class ProposalTracker {
         }
         if (refusal == RaftRefusal.NO_LEADER) {
             proposal.refused();
-        } else if (remove(sequence) != null && proposal.finish() != PendingProposal.Stage.COMPLETED) {
+        } else if (remove(sequence) != null
+                && proposal.finish() != PendingProposal.Stage.COMPLETED) {
             failed.increment();
             completions.execute(() -> proposal.notApplied(refusal));
         }
@@ -193,9 +193,7 @@ final class ProposalTracker {
         }
     }
 
-    /**
- * Why a command is invalid in any state, and so is not proposed.
- */
+    /** Why a command is invalid in any state, and so is not proposed. */
     static Optional<Rejection> validate(Command command) {
         return switch (command) {
             case Command.Write(var operation) ->

@@ -11,7 +11,10 @@ import turtlelab.node.consensus.Consensus;
 import turtlelab.node.consensus.RaftRefusal;
 
 /**
- * A batcher of ReadIndex requests. Readers that arrive while a round is in flight share the next one, so consensus sees one request at a time. Consensus retransmits by itself, so a round stays open until it is answered or its last reader has timed out. Readers then wait until this member has applied the index. Thread-safe; the lock is held only briefly.
+ * A batcher of ReadIndex requests. Readers that arrive while a round is in flight share the next
+ * one, so consensus sees one request at a time. Consensus retransmits by itself, so a round stays
+ * open until it is answered or its last reader has timed out. Readers then wait until this member
+ * has applied the index. Thread-safe; the lock is held only briefly.
  */
 final class ReadIndexBatcher {
 
@@ -32,9 +35,7 @@ final class ReadIndexBatcher {
 
     private record Confirmed(long index, List<Reader> readers) {}
 
-    /**
- * One ReadIndex request and the readers that wait for it.
- */
+    /** One ReadIndex request and the readers that wait for it. */
     private static final class Round {
         private final List<Reader> readers;
 
@@ -43,15 +44,14 @@ final class ReadIndexBatcher {
         }
     }
 
-    ReadIndexBatcher(LeaderTracker leaderTracker, CompletionExecutor completions, long timeoutNanos) {
+    ReadIndexBatcher(
+            LeaderTracker leaderTracker, CompletionExecutor completions, long timeoutNanos) {
         this.leaderTracker = leaderTracker;
         this.completions = completions;
         this.timeoutNanos = timeoutNanos;
     }
 
-    /**
- * Completes when the local state includes every write acknowledged before this call.
- */
+    /** Completes when the local state includes every write acknowledged before this call. */
     CompletableFuture<Outcome.ReadIndex> next() {
         return anyConfirmed ? enqueue() : enqueue().thenApply(this::markConfirmed);
     }
@@ -135,9 +135,7 @@ final class ReadIndexBatcher {
         return new ReplicaMetrics.Reads(slow.sum(), failed.sum());
     }
 
-    /**
- * Fails all waiting readers.
- */
+    /** Fails all waiting readers. */
     void close() {
         var all = new ArrayList<Reader>();
         synchronized (this) {
@@ -206,9 +204,7 @@ final class ReadIndexBatcher {
         complete(readers, new Outcome.ReadIndex(Optional.empty(), false));
     }
 
-    /**
- * Without a leader the readers wait for the next one; any other rejection fails them.
- */
+    /** Without a leader the readers wait for the next one; any other rejection fails them. */
     private void refuse(Round round, RaftRefusal refusal) {
         synchronized (this) {
             if (inFlight != round) {

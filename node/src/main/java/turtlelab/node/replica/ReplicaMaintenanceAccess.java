@@ -1,14 +1,16 @@
 package turtlelab.node.replica;
 
-import turtlelab.node.replica.upkeep.MaintenanceAccess;
+import turtlelab.node.replica.maintenance.MaintenanceAccess;
 import turtlelab.node.state.ReplicatedState;
 import turtlelab.node.storage.StateSnapshotReader;
 import turtlelab.node.storage.Storage;
 
-/**
- * An adapter that gives maintenance tasks access to a replica's internals.
- */
-record ReplicaMaintenanceAccess(LocalReplica replica, CommitScheduler commits, CurrentState current, LeaderTracker leaderTracker)
+/** An adapter that gives maintenance tasks access to a replica's internals. */
+record ReplicaMaintenanceAccess(
+        LocalReplica replica,
+        CommitScheduler commits,
+        CurrentState current,
+        LeaderTracker leaderTracker)
         implements MaintenanceAccess {
     @Override
     public ReplicatedState state() {

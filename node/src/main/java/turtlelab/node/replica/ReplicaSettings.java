@@ -6,13 +6,15 @@ import turtlelab.node.base.HeapShares;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.FatalHandler;
-import turtlelab.node.replica.upkeep.QuotaMonitor;
+import turtlelab.node.replica.maintenance.QuotaMonitor;
 import turtlelab.node.state.Command;
-import turtlelab.node.state.kv.index.KeyMemory;
+import turtlelab.node.state.mvcc.index.KeyMemory;
 
 /**
  * The configuration of a replica.
- * @param electionTimeout the cluster's; requests time out after five seconds plus two of these, as in etcd
+ *
+ * @param electionTimeout the cluster's; requests time out after five seconds plus two of these, as
+ *     in etcd
  * @param quotaBytes how much live data the state file may hold; negative for no limit
  * @param maxCommandBytes larger commands are rejected, but applied if another member proposed them
  * @param fatal called when the state file fails
@@ -28,24 +30,16 @@ public record ReplicaSettings(
     /** The largest command in bytes, as etcd's default {@code --max-request-bytes}. */
     public static final int MAX_COMMAND_BYTES = 1536 * 1024;
 
-    /**
- * The largest entry that members accept from each other, regardless of flags and heap size.
- */
+    /** The largest entry that members accept from each other, regardless of flags and heap size. */
     public static final int MAX_ENTRY_BYTES = 15 << 20;
 
-    /**
- * Requests in flight; more are rejected as overload.
- */
+    /** Requests in flight; more are rejected as overload. */
     static final int MAX_PENDING = 8192;
 
-    /**
- * Bytes of commands in flight; more are rejected as overload.
- */
+    /** Bytes of commands in flight; more are rejected as overload. */
     static final long MAX_PENDING_BYTES = 2 * HeapShares.REQUESTS;
 
-    /**
- * The bytes of keys and values that one response may hold.
- */
+    /** The bytes of keys and values that one response may hold. */
     static final long MAX_RESPONSE_BYTES = HeapShares.MAX_RESPONSE;
 
     private static final KeyMemory MAX_KEY_MEMORY =
@@ -88,9 +82,7 @@ public record ReplicaSettings(
         return new QuotaMonitor.Limits(quotaBytes, MAX_KEY_MEMORY);
     }
 
-    /**
- * The monotonic deadline of a request that starts now.
- */
+    /** The monotonic deadline of a request that starts now. */
     long deadline() {
         return time.ofCluster().deadline(requestTimeout());
     }

@@ -12,26 +12,25 @@ import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.consensus.RaftSnapshotMeta;
 import turtlelab.node.consensus.RaftSnapshotReader;
 import turtlelab.node.consensus.RaftSnapshotWriter;
-import turtlelab.node.consensus.StateMachine.AppliedState;
 import turtlelab.node.consensus.RaftStatus;
-import turtlelab.node.replica.upkeep.SnapshotTimings;
-import turtlelab.node.replica.wire.MalformedCommandException;
-import turtlelab.node.replica.wire.MembershipCodec;
+import turtlelab.node.consensus.StateMachine.AppliedState;
+import turtlelab.node.replica.codec.MalformedCommandException;
+import turtlelab.node.replica.codec.MembershipCodec;
+import turtlelab.node.replica.maintenance.SnapshotTimings;
 import turtlelab.node.state.MemberRecords;
+import turtlelab.node.storage.SnapshotMetadata;
 import turtlelab.node.storage.StateSnapshotReader;
 import turtlelab.node.storage.StateSnapshotWriter;
-import turtlelab.node.storage.SnapshotMetadata;
 import turtlelab.node.storage.Storage;
 
 /**
- * Conversions of snapshots, their metadata and memberships between the storage, state and consensus types.
+ * Conversions of snapshots, their metadata and memberships between the storage, state and consensus
+ * types.
  */
 final class SnapshotConversions {
     private SnapshotConversions() {}
 
-    /**
- * A callback that installs a received snapshot. Apply thread.
- */
+    /** A callback that installs a received snapshot. Apply thread. */
     interface Installer {
         void installed(RaftSnapshotMeta mark, Storage storage);
     }
@@ -54,13 +53,14 @@ final class SnapshotConversions {
 
     static List<MemberRecords.RaftMember> members(Membership membership) {
         return membership.peers().stream()
-                .map(peer -> new MemberRecords.RaftMember(peer.id(), peer.peerUrls(), peer.learner()))
+                .map(
+                        peer ->
+                                new MemberRecords.RaftMember(
+                                        peer.id(), peer.peerUrls(), peer.learner()))
                 .toList();
     }
 
-    /**
- * The status of a node whose engine has not started.
- */
+    /** The status of a node whose engine has not started. */
     static RaftStatus notStarted(MemberId self, AppliedState recovered) {
         var index = recovered.position().index();
         return new RaftStatus(
@@ -94,9 +94,7 @@ final class SnapshotConversions {
         };
     }
 
-    /**
- * The installer of a received snapshot, and the metrics that time it.
- */
+    /** The installer of a received snapshot, and the metrics that time it. */
     record Receiver(Installer installer, SnapshotTimings metrics, TimeSource time) {}
 
     static RaftSnapshotWriter writer(RaftSnapshotMeta mark, Storage old, Receiver receiver)

@@ -24,9 +24,7 @@ final class V2EventPublisher {
         }
     }
 
-    /**
- * Publishes the results, once the batch is visible to readers.
- */
+    /** Publishes the results, once the batch is visible to readers. */
     void publish() {
         if (!results.isEmpty()) {
             listeners.forEach(listener -> listener.onResults(results));
@@ -34,9 +32,7 @@ final class V2EventPublisher {
         }
     }
 
-    /**
- * Reports that a snapshot replaced the tree.
- */
+    /** Reports that a snapshot replaced the tree. */
     void replaced() {
         listeners.forEach(V2Listener::replaced);
     }

@@ -12,11 +12,14 @@ import turtlelab.node.storage.StateSnapshotSink;
 
 /**
  * A snapshot in etcd's bbolt format.
+ *
  * @param isBare whether it has no checksum, and so comes from a data dir
  */
 record BoltSnapshot(BoltFile file, boolean isBare) implements SnapshotContent {
     private static final String MAY_LAG =
-            "this is a member's database, not a snapshot: it ends at index %d of the log. If the member was killed or was behind, later writes are only in member/wal. To include them, start it and use `etcdctl snapshot save`";
+            "this is a member's database, not a snapshot: it ends at index %d of the log. If the"
+                    + " member was killed or was behind, later writes are only in member/wal. To"
+                    + " include them, start it and use `etcdctl snapshot save`";
 
     @Override
     public SnapshotSummary check() throws IOException {
@@ -38,9 +41,7 @@ record BoltSnapshot(BoltFile file, boolean isBare) implements SnapshotContent {
         content.finish();
     }
 
-    /**
- * A file that etcd modified during the read may wrongly look intact or damaged.
- */
+    /** A file that etcd modified during the read may wrongly look intact or damaged. */
     private void walk(BoltSink sink) throws IOException {
         try {
             file.read(sink);
@@ -58,9 +59,7 @@ record BoltSnapshot(BoltFile file, boolean isBare) implements SnapshotContent {
         }
     }
 
-    /**
- * A sink that hashes and counts entries as etcdctl does.
- */
+    /** A sink that hashes and counts entries as etcdctl does. */
     private static final class CountingSink implements BoltSink {
         private final BoltSink next;
         private final CRC32C sum = new CRC32C();

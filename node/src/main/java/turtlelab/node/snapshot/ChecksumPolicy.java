@@ -7,9 +7,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * A policy for the SHA-256 at the end of a snapshot. Errors use etcd's texts.
- */
+/** A policy for the SHA-256 at the end of a snapshot. Errors use etcd's texts. */
 public enum ChecksumPolicy {
     REQUIRED,
     /** The database of a stopped etcd has none. */
@@ -18,20 +16,20 @@ public enum ChecksumPolicy {
 
     static final int BYTES = 32;
 
-    /**
- * A read of a file's content.
- */
+    /** A read of a file's content. */
     interface ContentReader<T> {
         T read() throws IOException;
     }
 
     /**
- * Verifies the checksum on a second thread while the content is read. A checksum mismatch takes precedence over a read error.
- */
+     * Verifies the checksum on a second thread while the content is read. A checksum mismatch takes
+     * precedence over a read error.
+     */
     <T> T checkDuring(SnapshotBytes snapshotBytes, ContentReader<T> reader) throws IOException {
         if (this == REQUIRED && !snapshotBytes.hasChecksum()) {
             throw new SnapshotFile.InvalidSnapshotException(
-                    "snapshot missing hash but --skip-hash-check=false (the snapshot is truncated; for the member/snap/db of a stopped etcd, pass --skip-hash-check)");
+                    "snapshot missing hash but --skip-hash-check=false (the snapshot is truncated;"
+                            + " for the member/snap/db of a stopped etcd, pass --skip-hash-check)");
         }
         if (this == IGNORED || !snapshotBytes.hasChecksum()) {
             return reader.read();
@@ -67,7 +65,8 @@ public enum ChecksumPolicy {
         var got = digest.digest();
         if (!MessageDigest.isEqual(expected, got)) {
             throw new SnapshotFile.InvalidSnapshotException(
-                    "expected sha256 %s, got %s".formatted(formatLikeGo(expected), formatLikeGo(got)));
+                    "expected sha256 %s, got %s"
+                            .formatted(formatLikeGo(expected), formatLikeGo(got)));
         }
     }
 

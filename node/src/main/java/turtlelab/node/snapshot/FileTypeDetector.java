@@ -6,13 +6,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 import turtlelab.node.base.Bytes;
 
-/**
- * A detector that describes a file that is not a snapshot, from its first bytes.
- */
+/** A detector that describes a file that is not a snapshot, from its first bytes. */
 final class FileTypeDetector {
-    /**
- * The number of bytes inspected.
- */
+    /** The number of bytes inspected. */
     static final int HEADER_BYTES = 512;
 
     private record Signature(String header, String description) {}
@@ -34,10 +30,15 @@ final class FileTypeDetector {
     static String describe(Bytes header) {
         var text = new String(header.raw(), ISO_8859_1);
         return SIGNATURES.stream()
-                .filter(it -> Pattern.compile(it.header(), Pattern.DOTALL).matcher(text).lookingAt())
+                .filter(
+                        it ->
+                                Pattern.compile(it.header(), Pattern.DOTALL)
+                                        .matcher(text)
+                                        .lookingAt())
                 .map(Signature::description)
                 .findFirst()
                 .orElse(
-                        "it is not an etcd or turtled snapshot, or it is encrypted, or its header is damaged");
+                        "it is not an etcd or turtled snapshot, or it is encrypted, or its header"
+                                + " is damaged");
     }
 }

@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.zip.CRC32;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.state.kv.KvStore;
-import turtlelab.node.state.kv.KvTables;
+import turtlelab.node.state.mvcc.KvStore;
+import turtlelab.node.state.mvcc.KvTables;
+import turtlelab.node.storage.SnapshotMetadata;
 import turtlelab.node.storage.StateSnapshotFormat;
 import turtlelab.node.storage.StateSnapshotSink;
-import turtlelab.node.storage.SnapshotMetadata;
 
 /**
  * A snapshot saved by earlier builds: the stream that a leader sends, zero-padded to a whole block.

@@ -5,23 +5,17 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import turtlelab.node.base.Bytes;
 
-/**
- * The bytes of a snapshot file in any format.
- */
+/** The bytes of a snapshot file in any format. */
 record SnapshotBytes(FileChannel channel, long size) {
     private static final int BLOCK = 512;
     private static final int CHUNK_BYTES = 1 << 18;
 
-    /**
- * A consumer of content chunks, which must not retain them.
- */
+    /** A consumer of content chunks, which must not retain them. */
     interface ChunkConsumer {
         void accept(ByteBuffer bytes) throws IOException;
     }
 
-    /**
- * The content fills whole blocks, so the length shows this; etcdctl uses the same test.
- */
+    /** The content fills whole blocks, so the length shows this; etcdctl uses the same test. */
     boolean hasChecksum() {
         return size % BLOCK == ChecksumPolicy.BYTES;
     }
@@ -30,9 +24,7 @@ record SnapshotBytes(FileChannel channel, long size) {
         return hasChecksum() ? size - ChecksumPolicy.BYTES : size;
     }
 
-    /**
- * Reads up to {@code count} bytes.
- */
+    /** Reads up to {@code count} bytes. */
     Bytes bytes(long from, int count) throws IOException {
         var bytes = ByteBuffer.allocate((int) Math.min(count, size - from));
         return Bytes.wrap(readFully(bytes, from).array());

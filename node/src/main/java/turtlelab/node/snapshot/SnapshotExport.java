@@ -7,13 +7,11 @@ import turtlelab.node.bolt.BoltWriter;
 import turtlelab.node.snapshot.etcd.EtcdContent;
 import turtlelab.node.storage.StateSnapshotReader;
 
-/**
- * A snapshot stream for clients: an etcd database in chunks, then its SHA-256.
- */
+/** A snapshot stream for clients: an etcd database in chunks, then its SHA-256. */
 public final class SnapshotExport {
     /**
- * etcd sends 32 KiB, at which size its etcdctl spends most of its time on per-message overhead.
- */
+     * etcd sends 32 KiB, at which size its etcdctl spends most of its time on per-message overhead.
+     */
     private static final int CHUNK_BYTES = 256 << 10;
 
     private final Receiver receiver;
@@ -21,14 +19,13 @@ public final class SnapshotExport {
     private ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES);
     private long remaining;
 
-    /**
- * A consumer of chunks, which may retain them.
- */
+    /** A consumer of chunks, which may retain them. */
     public interface Receiver {
         /**
- * Accepts the next chunk.
- * @param remaining bytes of the database that are still to come
- */
+         * Accepts the next chunk.
+         *
+         * @param remaining bytes of the database that are still to come
+         */
         void accept(ByteBuffer chunk, long remaining) throws IOException;
     }
 
@@ -37,9 +34,7 @@ public final class SnapshotExport {
         this.remaining = size;
     }
 
-    /**
- * Reads the snapshot twice, the second time at the receiver's pace.
- */
+    /** Reads the snapshot twice, the second time at the receiver's pace. */
     public static void send(StateSnapshotReader snapshot, Receiver receiver) throws IOException {
         var database = new BoltWriter(new EtcdContent(snapshot));
         var export = new SnapshotExport(receiver, database.size());

@@ -14,7 +14,8 @@ import turtlelab.node.storage.StateSnapshotFormat;
 import turtlelab.node.storage.StateSnapshotSink;
 
 /**
- * A file that can be restored: a snapshot of turtled or etcd, or the database of a stopped etcd. Opening validates all of it, so a damaged file is rejected before use.
+ * A file that can be restored: a snapshot of turtled or etcd, or the database of a stopped etcd.
+ * Opening validates all of it, so a damaged file is rejected before use.
  */
 public final class SnapshotFile implements Closeable {
     private final Path path;
@@ -22,16 +23,15 @@ public final class SnapshotFile implements Closeable {
     private final SnapshotContent content;
     private final SnapshotSummary summary;
 
-    private SnapshotFile(Path path, FileChannel channel, SnapshotContent content) throws IOException {
+    private SnapshotFile(Path path, FileChannel channel, SnapshotContent content)
+            throws IOException {
         this.path = path;
         this.channel = channel;
         this.content = content;
         this.summary = content.check();
     }
 
-    /**
- * Thrown when a file is damaged or not a snapshot. The message is user-facing.
- */
+    /** Thrown when a file is damaged or not a snapshot. The message is user-facing. */
     public static final class InvalidSnapshotException extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -41,16 +41,18 @@ public final class SnapshotFile implements Closeable {
     }
 
     /**
- * Opens and fully validates a file.
- * @throws InvalidSnapshotException if it is damaged
- */
+     * Opens and fully validates a file.
+     *
+     * @throws InvalidSnapshotException if it is damaged
+     */
     public static SnapshotFile open(Path path, ChecksumPolicy checksum) throws IOException {
         var channel = channel(path);
         try {
             var snapshotBytes = new SnapshotBytes(channel, channel.size());
             var isLegacy = isLegacy(snapshotBytes.bytes(0, FileTypeDetector.HEADER_BYTES));
             return checksum.checkDuring(
-                    snapshotBytes, () -> new SnapshotFile(path, channel, content(snapshotBytes, isLegacy)));
+                    snapshotBytes,
+                    () -> new SnapshotFile(path, channel, content(snapshotBytes, isLegacy)));
         } catch (IOException e) {
             channel.close();
             throw invalid(path, e);
@@ -61,17 +63,16 @@ public final class SnapshotFile implements Closeable {
         return summary;
     }
 
-    /**
- * The warnings to show on restore.
- */
+    /** The warnings to show on restore. */
     public List<String> warnings() {
         return summary.warnings().stream().map(it -> path + ": " + it).toList();
     }
 
     /**
- * Sends the state's tables to the sink.
- * @throws InvalidSnapshotException if the file has changed since it was opened
- */
+     * Sends the state's tables to the sink.
+     *
+     * @throws InvalidSnapshotException if the file has changed since it was opened
+     */
     public void read(StateSnapshotSink sink) throws IOException {
         try {
             content.read(sink);
@@ -101,9 +102,7 @@ public final class SnapshotFile implements Closeable {
         }
     }
 
-    /**
- * False for a bbolt database; throws for any other format.
- */
+    /** False for a bbolt database; throws for any other format. */
     private static boolean isLegacy(Bytes header) throws IOException {
         if (!StateSnapshotFormat.beginsWith(header) && !BoltFile.hasMagic(header)) {
             throw new IOException(FileTypeDetector.describe(header));
@@ -111,13 +110,17 @@ public final class SnapshotFile implements Closeable {
         return StateSnapshotFormat.beginsWith(header);
     }
 
-    private static SnapshotContent content(SnapshotBytes snapshotBytes, boolean isLegacy) throws IOException {
+    private static SnapshotContent content(SnapshotBytes snapshotBytes, boolean isLegacy)
+            throws IOException {
         return isLegacy
                 ? new LegacySnapshot(snapshotBytes)
-                : new BoltSnapshot(BoltFile.open(snapshotBytes.channel()), !snapshotBytes.hasChecksum());
+                : new BoltSnapshot(
+                        BoltFile.open(snapshotBytes.channel()), !snapshotBytes.hasChecksum());
     }
 
     private static InvalidSnapshotException invalid(Path path, IOException cause) {
-        return cause instanceof InvalidSnapshotException known ? known : new InvalidSnapshotException(path + ": " + cause.getMessage());
+        return cause instanceof InvalidSnapshotException known
+                ? known
+                : new InvalidSnapshotException(path + ": " + cause.getMessage());
     }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 
 /**
  * The result of validating a file, with the numbers of {@code snapshot status}.
+ *
  * @param hash of all entries
  * @param entries of all kinds, so more than the number of keys
  * @param bytes without the checksum

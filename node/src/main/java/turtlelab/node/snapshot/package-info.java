@@ -1,6 +1,4 @@
-/**
- * Snapshot files: export to clients, and reading for restore.
- */
+/** Snapshot files: export to clients, and reading for restore. */
 @NullMarked
 package turtlelab.node.snapshot;
 

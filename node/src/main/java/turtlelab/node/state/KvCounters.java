@@ -3,7 +3,9 @@ package turtlelab.node.state;
 import turtlelab.node.base.LongCounter;
 
 /**
- * Counters of this member's operations since it opened its state, counted as in etcd: each store lookup is a range, including those for compares and {@code prev_kv}, and each step with more than one operation is a transaction. Thread-safe; not replicated.
+ * Counters of this member's operations since it opened its state, counted as in etcd: each store
+ * lookup is a range, including those for compares and {@code prev_kv}, and each step with more than
+ * one operation is a transaction. Thread-safe; not replicated.
  */
 public final class KvCounters {
     private final LongCounter puts = new LongCounter();
@@ -45,9 +47,7 @@ public final class KvCounters {
         }
     }
 
-    /**
- * Creates the counter of one request.
- */
+    /** Creates the counter of one request. */
     public RequestCounter forRequest() {
         return new RequestCounter();
     }
@@ -56,9 +56,7 @@ public final class KvCounters {
         return puts.sum();
     }
 
-    /**
- * Delete requests, whether or not they matched a key, and keys deleted with their lease.
- */
+    /** Delete requests, whether or not they matched a key, and keys deleted with their lease. */
     public long deletions() {
         return deletions.sum();
     }

@@ -10,7 +10,8 @@ import turtlelab.node.base.MemberId;
 import turtlelab.node.storage.StorageTable;
 
 /**
- * A store of the members' published attributes, their Raft configuration and the cluster version. Apply thread only; {@link #table} is immutable and may be shared.
+ * A store of the members' published attributes, their Raft configuration and the cluster version.
+ * Apply thread only; {@link #table} is immutable and may be shared.
  */
 public final class MemberRecords {
     public static final String TABLE = "members";
@@ -25,9 +26,7 @@ public final class MemberRecords {
     private String clusterVersion = UNDECIDED;
     private MemberTable current = new MemberTable(new TreeMap<>());
 
-    /**
- * A member's Raft configuration.
- */
+    /** A member's Raft configuration. */
     public record RaftMember(MemberId id, List<String> peerUrls, boolean learner) {}
 
     private record Attributes(String name, List<String> clientUrls) {
@@ -46,9 +45,7 @@ public final class MemberRecords {
         }
     }
 
-    /**
- * Sets the members, and drops the attributes of all others.
- */
+    /** Sets the members, and drops the attributes of all others. */
     void setMembers(Collection<RaftMember> raftMembers) {
         var members = new TreeMap<MemberId, MemberTable.MemberInfo>();
         for (var member : raftMembers) {
@@ -63,9 +60,7 @@ public final class MemberRecords {
         current = new MemberTable(members);
     }
 
-    /**
- * Stores a member's attributes; false if there is no such member.
- */
+    /** Stores a member's attributes; false if there is no such member. */
     boolean publish(Command.PublishMember publication) {
         var id = publication.id();
         var known = current.find(id);

@@ -7,9 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import turtlelab.node.base.MemberId;
 
-/**
- * The members in ascending order of id, as etcd's APIs show them.
- */
+/** The members in ascending order of id, as etcd's APIs show them. */
 public record MemberTable(SortedMap<MemberId, MemberInfo> members) {
     public MemberTable {
         members = Collections.unmodifiableSortedMap(new TreeMap<>(members));

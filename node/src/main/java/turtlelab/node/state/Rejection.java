@@ -17,13 +17,9 @@ public enum Rejection {
     LEASE_EXISTS,
     LEASE_TTL_TOO_LARGE,
     REQUEST_TOO_LARGE,
-    /**
- * The response is too large. A write has still been applied.
- */
+    /** The response is too large. A write has still been applied. */
     ANSWER_TOO_LARGE,
-    /**
- * The shared response budget is exhausted. A write has still been applied.
- */
+    /** The shared response budget is exhausted. A write has still been applied. */
     ANSWERS_CROWDED,
     NO_SPACE,
     CORRUPT,

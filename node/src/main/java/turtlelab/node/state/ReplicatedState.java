@@ -8,17 +8,17 @@ import java.util.function.Function;
 import turtlelab.node.state.alarm.AlarmStore;
 import turtlelab.node.state.alarm.RaisedAlarm;
 import turtlelab.node.state.auth.AccountRows;
-import turtlelab.node.state.auth.AuthStore;
 import turtlelab.node.state.auth.Accounts;
 import turtlelab.node.state.auth.AuthInfo;
+import turtlelab.node.state.auth.AuthStore;
 import turtlelab.node.state.auth.RequiredPermission;
-import turtlelab.node.state.kv.KvResponse;
-import turtlelab.node.state.kv.KvStore;
-import turtlelab.node.state.kv.KvView;
-import turtlelab.node.state.kv.Operation;
-import turtlelab.node.state.lease.LeaseView;
+import turtlelab.node.state.corruption.HashCheckpoint;
 import turtlelab.node.state.lease.LeaseStore;
-import turtlelab.node.state.sum.HashCheckpoint;
+import turtlelab.node.state.lease.LeaseView;
+import turtlelab.node.state.mvcc.KvResponse;
+import turtlelab.node.state.mvcc.KvStore;
+import turtlelab.node.state.mvcc.KvView;
+import turtlelab.node.state.mvcc.Operation;
 import turtlelab.node.state.v2.V2View;
 import turtlelab.node.state.v2.auth.V2AuthStore;
 import turtlelab.node.state.v2.auth.V2AuthView;
@@ -26,7 +26,12 @@ import turtlelab.node.state.v2.tree.V2Tree;
 import turtlelab.node.storage.Storage;
 
 /**
- * The replicated state: the v3 store, leases, the v2 tree, member attributes, the cluster version and alarms. Deterministic: the same commands in the same order give the same state, results and hashes on every member. <p>Only the apply thread changes it; readers see it as of the last {@link #publish}. Changes reach the tables immediately or on {@link #save}, which must precede every storage commit.
+ * The replicated state: the v3 store, leases, the v2 tree, member attributes, the cluster version
+ * and alarms. Deterministic: the same commands in the same order give the same state, results and
+ * hashes on every member.
+ *
+ * <p>Only the apply thread changes it; readers see it as of the last {@link #publish}. Changes
+ * reach the tables immediately or on {@link #save}, which must precede every storage commit.
  */
 public final class ReplicatedState implements StateView {
     private final Storage storage;
@@ -55,44 +60,52 @@ public final class ReplicatedState implements StateView {
         this.published = capture(storage.metadata().index());
     }
 
-    /**
- * Loads the state from a storage. Call {@link #setMembers} before anything else.
- */
+    /** Loads the state from a storage. Call {@link #setMembers} before anything else. */
     public static ReplicatedState open(Storage storage) {
         return open(storage, KvStore.Limits.NONE);
     }
 
     /**
- * As {@link #open(Storage)}.
- * @param limits per-request limits; a partial flush must call {@link #save} first, and represents the state before the current command
- */
+     * As {@link #open(Storage)}.
+     *
+     * @param limits per-request limits; a partial flush must call {@link #save} first, and
+     *     represents the state before the current command
+     */
     public static ReplicatedState open(Storage storage, KvStore.Limits limits) {
         return new ReplicatedState(storage, leases -> KvStore.open(storage, leases, limits));
     }
 
     /**
- * Loads the state that replaces this one, with the same limits. This one must no longer change.
- */
+     * Loads the state that replaces this one, with the same limits. This one must no longer change.
+     */
     public ReplicatedState successor(Storage next) {
         return new ReplicatedState(next, leases -> kv.successor(next, leases));
     }
 
     /**
- * Applies a command. A rejection is an ordinary result and changes nothing.
- * @param term of the leader that appended the command
- */
+     * Applies a command. A rejection is an ordinary result and changes nothing.
+     *
+     * @param term of the leader that appended the command
+     */
     public ApplyResult apply(Command command, long term) {
         return apply(command, term, ResponseBudget.UNLIMITED);
     }
 
     /**
- * As {@link #apply(Command, long)}.
- * @param budget the budget for data that a v3 write returns; the data is omitted if no client waits for it
- */
+     * As {@link #apply(Command, long)}.
+     *
+     * @param budget the budget for data that a v3 write returns; the data is omitted if no client
+     *     waits for it
+     */
     public ApplyResult apply(Command command, long term, ResponseBudget budget) {
-        var authInfo = command instanceof Command.Authenticated inner ? inner.authInfo() : AuthInfo.ANONYMOUS;
+        var authInfo =
+                command instanceof Command.Authenticated inner
+                        ? inner.authInfo()
+                        : AuthInfo.ANONYMOUS;
         var forbidden =
-                authorizer().rejection(authInfo, RequiredPermission.of(command)).or(() -> alarms.rejection(command));
+                authorizer()
+                        .rejection(authInfo, RequiredPermission.of(command))
+                        .or(() -> alarms.rejection(command));
         return forbidden.isPresent()
                 ? new ApplyResult.Refused(forbidden.get())
                 : execute(command, term, budget);
@@ -150,9 +163,7 @@ public final class ReplicatedState implements StateView {
         };
     }
 
-    /**
- * Sets the Raft membership, and drops the attributes of all other members.
- */
+    /** Sets the Raft membership, and drops the attributes of all other members. */
     public void setMembers(Collection<MemberRecords.RaftMember> raftMembers) {
         members.setMembers(raftMembers);
     }
@@ -168,9 +179,7 @@ public final class ReplicatedState implements StateView {
         }
     }
 
-    /**
- * Makes everything up to a log index visible to readers.
- */
+    /** Makes everything up to a log index visible to readers. */
     public void publish(long appliedIndex) {
         kv.publish();
         published = capture(appliedIndex);
@@ -181,9 +190,7 @@ public final class ReplicatedState implements StateView {
         v2.save(v2Entries, v2Events);
     }
 
-    /**
- * A hash checkpoint after the last applied entry. Apply thread.
- */
+    /** A hash checkpoint after the last applied entry. Apply thread. */
     public HashCheckpoint checkpoint(long index) {
         return new HashCheckpoint(
                 index,
@@ -212,9 +219,7 @@ public final class ReplicatedState implements StateView {
         }
     }
 
-    /**
- * Whether a compaction has work left for {@link #publish}. Any thread.
- */
+    /** Whether a compaction has work left for {@link #publish}. Any thread. */
     public boolean isCompacting() {
         return kv.isCompacting();
     }
@@ -271,7 +276,9 @@ public final class ReplicatedState implements StateView {
     }
 
     private static ApplyResult result(Optional<Rejection> rejection) {
-        return rejection.isPresent() ? new ApplyResult.Refused(rejection.get()) : new ApplyResult.Done();
+        return rejection.isPresent()
+                ? new ApplyResult.Refused(rejection.get())
+                : new ApplyResult.Done();
     }
 
     private Published capture(long appliedIndex) {

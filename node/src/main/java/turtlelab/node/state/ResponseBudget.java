@@ -1,22 +1,17 @@
 package turtlelab.node.state;
 
 /**
- * One request's share of the memory budget for all responses. It does not affect writes, which are applied whether or not their response fits.
+ * One request's share of the memory budget for all responses. It does not affect writes, which are
+ * applied whether or not their response fits.
  */
 @FunctionalInterface
 public interface ResponseBudget {
-    /**
- * No client waits for the response, so nothing is read for it.
- */
+    /** No client waits for the response, so nothing is read for it. */
     ResponseBudget NO_RESPONSE = _ -> false;
 
-    /**
- * No shared limit.
- */
+    /** No shared limit. */
     ResponseBudget UNLIMITED = _ -> true;
 
-    /**
- * Reserves more bytes of keys and values; false if they do not fit. Never blocks.
- */
+    /** Reserves more bytes of keys and values; false if they do not fit. Never blocks. */
     boolean tryReserve(long bytes);
 }

@@ -6,8 +6,11 @@ import turtlelab.node.base.ClusterId;
 import turtlelab.node.base.MemberId;
 
 /**
- * A record of where a state file comes from. It is local to the member and not part of any snapshot.
- * @param snapshotIndex the last applied index that was reached without this member's WAL; all later entries were synced to the WAL before they were applied
+ * A record of where a state file comes from. It is local to the member and not part of any
+ * snapshot.
+ *
+ * @param snapshotIndex the last applied index that was reached without this member's WAL; all later
+ *     entries were synced to the WAL before they were applied
  */
 public record Provenance(ClusterId cluster, MemberId member, long snapshotIndex) {
     Provenance withSnapshot(long index) {

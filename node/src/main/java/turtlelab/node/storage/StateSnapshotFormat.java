@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
 
 /**
- * The stream format of a state snapshot: frames of {@code kind (1), length (4), body}. First the header (magic, format and metadata), then for each table its name followed by its entries in order ({@code key length (4), key, value}), last the number of entries and the CRC32C of every byte before it.
+ * The stream format of a state snapshot: frames of {@code kind (1), length (4), body}. First the
+ * header (magic, format and metadata), then for each table its name followed by its entries in
+ * order ({@code key length (4), key, value}), last the number of entries and the CRC32C of every
+ * byte before it.
  */
 public final class StateSnapshotFormat {
     static final int MAX_FRAME_BYTES = 64 << 20;
@@ -23,18 +26,14 @@ public final class StateSnapshotFormat {
 
     private StateSnapshotFormat() {}
 
-    /**
- * Whether these bytes are the start of a state snapshot.
- */
+    /** Whether these bytes are the start of a state snapshot. */
     public static boolean beginsWith(Bytes prefix) {
         var end = FRAME_HEADER + MAGIC.length;
         return prefix.length() >= end
                 && Arrays.equals(prefix.raw(), FRAME_HEADER, end, MAGIC, 0, MAGIC.length);
     }
 
-    /**
- * A frame encoder whose output is drained in chunks of any size.
- */
+    /** A frame encoder whose output is drained in chunks of any size. */
     static final class Encoder {
         private final CRC32C crc = new CRC32C();
         private ByteBuffer pending = ByteBuffer.allocate(0);
@@ -84,9 +83,7 @@ public final class StateSnapshotFormat {
         }
     }
 
-    /**
- * A frame decoder that accepts chunks of any size and fails at the first invalid byte.
- */
+    /** A frame decoder that accepts chunks of any size and fails at the first invalid byte. */
     public static final class Decoder {
         private final StateSnapshotSink sink;
         private final CRC32C crc = new CRC32C();
@@ -109,7 +106,9 @@ public final class StateSnapshotFormat {
             var from = 0;
             while (last != END && size - from >= FRAME_HEADER) {
                 var length = ByteBuffer.wrap(buffer).getInt(from + 1);
-                require(length >= 0 && length <= MAX_FRAME_BYTES, "a frame of " + length + " bytes");
+                require(
+                        length >= 0 && length <= MAX_FRAME_BYTES,
+                        "a frame of " + length + " bytes");
                 if (size - from < FRAME_HEADER + length) {
                     break;
                 }
@@ -124,9 +123,7 @@ public final class StateSnapshotFormat {
             return last == END && size == 0;
         }
 
-        /**
- * Whether the end frame was read, whatever follows it.
- */
+        /** Whether the end frame was read, whatever follows it. */
         public boolean ended() {
             return last == END;
         }

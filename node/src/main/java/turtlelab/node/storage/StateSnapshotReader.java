@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
 
 /**
- * A pinned snapshot of all tables as a byte stream in {@link StateSnapshotFormat}, read once, sequentially, by one thread. At most one entry is in the heap at a time.
+ * A pinned snapshot of all tables as a byte stream in {@link StateSnapshotFormat}, read once,
+ * sequentially, by one thread. At most one entry is in the heap at a time.
  */
 public final class StateSnapshotReader implements AutoCloseable {
     private final Runnable unpin;
@@ -32,16 +33,12 @@ public final class StateSnapshotReader implements AutoCloseable {
         encoder.header(metadata);
     }
 
-    /**
- * The snapshot's log position and membership.
- */
+    /** The snapshot's log position and membership. */
     public SnapshotMetadata metadata() {
         return metadata;
     }
 
-    /**
- * Iterates over one table from its start, independently of the stream position.
- */
+    /** Iterates over one table from its start, independently of the stream position. */
     public StorageTable.Entries entries(String table) {
         return contents.stream()
                 .filter(it -> it.name.equals(table))
@@ -50,9 +47,7 @@ public final class StateSnapshotReader implements AutoCloseable {
                 .orElseThrow(() -> new IllegalArgumentException("no table " + table));
     }
 
-    /**
- * A new reader of this snapshot without these tables; valid while this one is open.
- */
+    /** A new reader of this snapshot without these tables; valid while this one is open. */
     public StateSnapshotReader without(Set<String> names) {
         var rest = contents.stream().filter(it -> !names.contains(it.name)).toList();
         return new StateSnapshotReader(() -> {}, metadata, rest);
@@ -66,9 +61,7 @@ public final class StateSnapshotReader implements AutoCloseable {
         return count == 0 && into.hasRemaining() ? -1 : count;
     }
 
-    /**
- * Sets an action to run on close.
- */
+    /** Sets an action to run on close. */
     public StateSnapshotReader whenClosed(Runnable next) {
         whenClosed = next;
         return this;
@@ -97,9 +90,7 @@ public final class StateSnapshotReader implements AutoCloseable {
         return true;
     }
 
-    /**
- * The roots are immutable, so this fixes the snapshot's content.
- */
+    /** The roots are immutable, so this fixes the snapshot's content. */
     static List<Content> contents(Storage storage, MVStore store) {
         var contents = new ArrayList<Content>();
         for (var name : store.getMapNames().stream().sorted().toList()) {
@@ -111,9 +102,7 @@ public final class StateSnapshotReader implements AutoCloseable {
         return contents;
     }
 
-    /**
- * A table at the time of the snapshot.
- */
+    /** A table at the time of the snapshot. */
     record Content(String name, RootReference<byte[], byte[]> root) {
         Cursor<byte[], byte[]> entries() {
             return new Cursor<>(root, null, null);

@@ -3,13 +3,9 @@ package turtlelab.node.storage;
 import java.io.IOException;
 import turtlelab.node.base.Bytes;
 
-/**
- * A consumer of a snapshot's content, in order: its metadata, then each table's entries.
- */
+/** A consumer of a snapshot's content, in order: its metadata, then each table's entries. */
 public interface StateSnapshotSink {
-    /**
- * Discards everything; used for validation.
- */
+    /** Discards everything; used for validation. */
     StateSnapshotSink DISCARD =
             new StateSnapshotSink() {
                 @Override

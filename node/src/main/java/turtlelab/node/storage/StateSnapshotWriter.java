@@ -8,7 +8,9 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.base.HeapShares;
 
 /**
- * A receiver of a snapshot while the old state keeps running. It writes a separate file, validates and syncs it, then renames it over the old one, so a crash leaves either the old or the new state. One thread at a time.
+ * A receiver of a snapshot while the old state keeps running. It writes a separate file, validates
+ * and syncs it, then renames it over the old one, so a crash leaves either the old or the new
+ * state. One thread at a time.
  */
 public final class StateSnapshotWriter implements AutoCloseable {
     private final @Nullable StorageLocation target;
@@ -19,7 +21,8 @@ public final class StateSnapshotWriter implements AutoCloseable {
     private boolean sealed;
     private boolean installed;
 
-    private StateSnapshotWriter(@Nullable StorageLocation target, SnapshotMetadata expected) throws IOException {
+    private StateSnapshotWriter(@Nullable StorageLocation target, SnapshotMetadata expected)
+            throws IOException {
         this.target = target;
         this.expected = expected;
         this.temporary = target == null ? null : target.incoming();
@@ -27,10 +30,9 @@ public final class StateSnapshotWriter implements AutoCloseable {
         this.decoder = new StateSnapshotFormat.Decoder(new TableSink());
     }
 
-    /**
- * Prepares to replace a storage by a snapshot with the given metadata.
- */
-    public static StateSnapshotWriter replacing(Storage old, SnapshotMetadata expected) throws IOException {
+    /** Prepares to replace a storage by a snapshot with the given metadata. */
+    public static StateSnapshotWriter replacing(Storage old, SnapshotMetadata expected)
+            throws IOException {
         var writer = new StateSnapshotWriter(old.location(), expected);
         old.provenance()
                 .map(it -> it.withSnapshot(expected.index()))
@@ -39,9 +41,10 @@ public final class StateSnapshotWriter implements AutoCloseable {
     }
 
     /**
- * Writes the next bytes of the snapshot.
- * @throws IOException if they are damaged or the disk fails; the old state is unchanged
- */
+     * Writes the next bytes of the snapshot.
+     *
+     * @throws IOException if they are damaged or the disk fails; the old state is unchanged
+     */
     public void write(ByteBuffer bytes) throws IOException {
         try {
             decoder.write(bytes);
@@ -54,9 +57,10 @@ public final class StateSnapshotWriter implements AutoCloseable {
     }
 
     /**
- * Checks that the snapshot is complete and syncs its temporary file.
- * @throws IOException if the snapshot is damaged or truncated
- */
+     * Checks that the snapshot is complete and syncs its temporary file.
+     *
+     * @throws IOException if the snapshot is damaged or truncated
+     */
     public void seal() throws IOException {
         StateSnapshotFormat.require(decoder.complete(), "it is incomplete");
         try {
@@ -69,10 +73,11 @@ public final class StateSnapshotWriter implements AutoCloseable {
     }
 
     /**
- * Replaces the old file with the complete snapshot.
- * @return the new storage; the caller must retire the old one, which is still open
- * @throws IOException if the snapshot is damaged or truncated; the old file is untouched
- */
+     * Replaces the old file with the complete snapshot.
+     *
+     * @return the new storage; the caller must retire the old one, which is still open
+     * @throws IOException if the snapshot is damaged or truncated; the old file is untouched
+     */
     public Storage install() throws IOException {
         if (!sealed) {
             seal();
@@ -87,9 +92,7 @@ public final class StateSnapshotWriter implements AutoCloseable {
         return Storage.open(target);
     }
 
-    /**
- * Deletes the temporary file unless it was installed.
- */
+    /** Deletes the temporary file unless it was installed. */
     @Override
     public void close() {
         if (installed) {
@@ -101,9 +104,7 @@ public final class StateSnapshotWriter implements AutoCloseable {
         }
     }
 
-    /**
- * Cleans up if opening fails, since transfers to a full disk are retried repeatedly.
- */
+    /** Cleans up if opening fails, since transfers to a full disk are retried repeatedly. */
     private static Storage begin(StorageLocation temporary) throws IOException {
         try {
             return Storage.openToFill(temporary);
@@ -121,9 +122,7 @@ public final class StateSnapshotWriter implements AutoCloseable {
         }
     }
 
-    /**
- * A sink that writes the decoded entries into the new tables.
- */
+    /** A sink that writes the decoded entries into the new tables. */
     private final class TableSink implements StateSnapshotSink {
         private @Nullable StorageTable table;
 

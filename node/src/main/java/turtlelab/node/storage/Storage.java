@@ -11,13 +11,23 @@ import org.h2.mvstore.MVStoreException;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.HeapShares;
+import turtlelab.node.storage.files.ByteArrayType;
 import turtlelab.node.storage.files.ChunkFile;
 import turtlelab.node.storage.files.DiskFolder;
-import turtlelab.node.storage.files.ByteArrayType;
 import turtlelab.node.storage.files.StateFolder;
 
 /**
- * Named ordered tables in one MVStore file, holding state only, never the log. <p>Auto-commit is off, by time and by memory: either would split a batch from its applied index. {@link #commit} writes all tables and the {@link SnapshotMetadata} atomically and survives a kill; {@link #sync} makes the last commit survive a power loss. Space that the last synced commit needs is never overwritten ({@link SyncPins}), so recovery finds that commit or a newer one. A change too large for memory is flushed in parts ({@link #commitPart}), which are rolled back on open unless their commit followed. <p>Threads: the apply thread changes and commits tables; one other thread calls {@code sync}; readers take a {@link #pin}, which also keeps a {@link #retire retired} file open for them.
+ * Named ordered tables in one MVStore file, holding state only, never the log.
+ *
+ * <p>Auto-commit is off, by time and by memory: either would split a batch from its applied index.
+ * {@link #commit} writes all tables and the {@link SnapshotMetadata} atomically and survives a
+ * kill; {@link #sync} makes the last commit survive a power loss. Space that the last synced commit
+ * needs is never overwritten ({@link SyncPins}), so recovery finds that commit or a newer one. A
+ * change too large for memory is flushed in parts ({@link #commitPart}), which are rolled back on
+ * open unless their commit followed.
+ *
+ * <p>Threads: the apply thread changes and commits tables; one other thread calls {@code sync};
+ * readers take a {@link #pin}, which also keeps a {@link #retire retired} file open for them.
  */
 public final class Storage implements AutoCloseable {
     /** Name prefix of the tables that belong to the storage itself. */
@@ -34,9 +44,7 @@ public final class Storage implements AutoCloseable {
     private static final int REWRITE_STEP_BYTES = 1 << 20;
     private static final long UNDO_STEP_BYTES = 4 << 20;
 
-    /**
- * MVStore requires a time limit for shrinking; {@link ChunkFile} ignores it.
- */
+    /** MVStore requires a time limit for shrinking; {@link ChunkFile} ignores it. */
     private static final int UNUSED_TIME_LIMIT = 0;
 
     private static final int CLOSED = Integer.MIN_VALUE / 2;
@@ -54,15 +62,18 @@ public final class Storage implements AutoCloseable {
         this.store = store;
         store.setVersionsToKeep(0);
         this.metaTable = new StorageTable(open(store, INTERNAL_PREFIX + "meta"));
-        this.provenance = Optional.ofNullable(metaTable.get(PROVENANCE_KEY)).map(Provenance::decoded);
+        this.provenance =
+                Optional.ofNullable(metaTable.get(PROVENANCE_KEY)).map(Provenance::decoded);
         this.syncPins = new SyncPins(store, found);
         this.liveBytes = size().inUse();
     }
 
     /**
- * Opens or creates the file (mode 0600), and deletes leftovers of interrupted snapshot transfers.
- * @throws StorageException if it is damaged, in use, or of another format
- */
+     * Opens or creates the file (mode 0600), and deletes leftovers of interrupted snapshot
+     * transfers.
+     *
+     * @throws StorageException if it is damaged, in use, or of another format
+     */
     public static Storage open(Path file) throws IOException {
         var folder = Objects.requireNonNull(file.toAbsolutePath().getParent());
         return open(new DiskFolder(folder), file.getFileName().toString());
@@ -79,9 +90,7 @@ public final class Storage implements AutoCloseable {
         return open(location, HeapShares.PAGES_MB);
     }
 
-    /**
- * Opens with a minimal page cache, since the storage being replaced still has its own.
- */
+    /** Opens with a minimal page cache, since the storage being replaced still has its own. */
     static Storage openToFill(StorageLocation location) throws IOException {
         return open(location, MIN_CACHE_MB);
     }
@@ -110,23 +119,17 @@ public final class Storage implements AutoCloseable {
         return new Storage(null, store, SnapshotMetadata.ORIGIN);
     }
 
-    /**
- * The table of that name, created if absent.
- */
+    /** The table of that name, created if absent. */
     public StorageTable table(String name) {
         return new StorageTable(open(store, name));
     }
 
-    /**
- * The metadata of the last commit.
- */
+    /** The metadata of the last commit. */
     public SnapshotMetadata metadata() {
         return syncPins.committed();
     }
 
-    /**
- * The metadata of the last commit that survives a power loss.
- */
+    /** The metadata of the last commit that survives a power loss. */
     public SnapshotMetadata durable() {
         return syncPins.durable();
     }
@@ -147,9 +150,7 @@ public final class Storage implements AutoCloseable {
         return store.getUnsavedMemory();
     }
 
-    /**
- * Atomically writes all changes and the metadata. Apply thread.
- */
+    /** Atomically writes all changes and the metadata. Apply thread. */
     public void commit(SnapshotMetadata metadata) {
         metaTable.remove(UNFINISHED_KEY);
         putMetadata(metadata);
@@ -158,9 +159,12 @@ public final class Storage implements AutoCloseable {
     }
 
     /**
- * Flushes in the middle of a change that is too large for memory. After a crash the change is rolled back; to readers of the open file its parts look like any uncommitted data. The next {@link #commit} completes it. Apply thread.
- * @param before the metadata before this change
- */
+     * Flushes in the middle of a change that is too large for memory. After a crash the change is
+     * rolled back; to readers of the open file its parts look like any uncommitted data. The next
+     * {@link #commit} completes it. Apply thread.
+     *
+     * @param before the metadata before this change
+     */
     public void commitPart(SnapshotMetadata before, UnfinishedChange change) {
         metaTable.put(UNFINISHED_KEY, change.encoded());
         putMetadata(before);
@@ -172,9 +176,7 @@ public final class Storage implements AutoCloseable {
         metaTable.put(METADATA_KEY, metadata.encoded());
     }
 
-    /**
- * Rolls back an incomplete change, in bounded memory.
- */
+    /** Rolls back an incomplete change, in bounded memory. */
     private void undoUnfinished() {
         var note = metaTable.get(UNFINISHED_KEY);
         if (note == null) {
@@ -192,9 +194,7 @@ public final class Storage implements AutoCloseable {
         commitAsIs();
     }
 
-    /**
- * Commits all changes without updating the metadata.
- */
+    /** Commits all changes without updating the metadata. */
     void commitAsIs() {
         if (store.getFileStore() instanceof ChunkFile file) {
             file.commit();
@@ -219,8 +219,9 @@ public final class Storage implements AutoCloseable {
     }
 
     /**
- * Moves up to about 1 MiB of live pages out of sparse chunks, so that their space can be reused. The next commit writes them. Apply thread, between batches.
- */
+     * Moves up to about 1 MiB of live pages out of sparse chunks, so that their space can be
+     * reused. The next commit writes them. Apply thread, between batches.
+     */
     public void compactChunks() {
         if (store.getFileStore() != null) {
             store.compact(FILL_RATE_PERCENT, REWRITE_STEP_BYTES);
@@ -228,8 +229,9 @@ public final class Storage implements AutoCloseable {
     }
 
     /**
- * Rewrites about this many bytes of live data from chunks that are not nearly full. Apply thread; the next commit writes them.
- */
+     * Rewrites about this many bytes of live data from chunks that are not nearly full. Apply
+     * thread; the next commit writes them.
+     */
     public void rewrite(int bytes) {
         if (store.getFileStore() != null) {
             store.compact(NEARLY_FULL_PERCENT, bytes);
@@ -237,9 +239,10 @@ public final class Storage implements AutoCloseable {
     }
 
     /**
- * Moves used space to the front of the file and truncates it. Apply thread.
- * @param metadata the current metadata, since this also commits pending changes
- */
+     * Moves used space to the front of the file and truncates it. Apply thread.
+     *
+     * @param metadata the current metadata, since this also commits pending changes
+     */
     public void shrink(SnapshotMetadata metadata) {
         commit(metadata);
         if (store.getFileStore() != null) {
@@ -262,9 +265,11 @@ public final class Storage implements AutoCloseable {
     public record Size(long allocated, long inUse) {}
 
     /**
- * Lets a thread other than the apply thread read: the pages it may need stay on disk until it closes the pin. Hold it for one request only.
- * @throws StorageRetiredException if the storage is closed or replaced
- */
+     * Lets a thread other than the apply thread read: the pages it may need stay on disk until it
+     * closes the pin. Hold it for one request only.
+     *
+     * @throws StorageRetiredException if the storage is closed or replaced
+     */
     public StoragePin pin() {
         if (!retain()) {
             throw new StorageRetiredException();
@@ -273,23 +278,24 @@ public final class Storage implements AutoCloseable {
     }
 
     /**
- * Commits and returns a snapshot of the tables, for another thread to stream. Apply thread, between batches.
- */
+     * Commits and returns a snapshot of the tables, for another thread to stream. Apply thread,
+     * between batches.
+     */
     public StateSnapshotReader snapshot(SnapshotMetadata metadata) {
         commit(metadata);
-        return new StateSnapshotReader(pin()::close, metadata, StateSnapshotReader.contents(this, store));
+        return new StateSnapshotReader(
+                pin()::close, metadata, StateSnapshotReader.contents(this, store));
     }
 
     /**
- * Releases the storage without waiting. It closes after the last reader; uncommitted changes are lost.
- */
+     * Releases the storage without waiting. It closes after the last reader; uncommitted changes
+     * are lost.
+     */
     public void retire() {
         release();
     }
 
-    /**
- * Closes the file and discards uncommitted changes. Remaining readers get an exception.
- */
+    /** Closes the file and discards uncommitted changes. Remaining readers get an exception. */
     @Override
     public void close() {
         if (users.getAndSet(CLOSED) >= 0) {
@@ -334,7 +340,8 @@ public final class Storage implements AutoCloseable {
                         .valueType(ByteArrayType.TYPE));
     }
 
-    private static MVStore openStore(StorageLocation location, int cacheMegabytes) throws IOException {
+    private static MVStore openStore(StorageLocation location, int cacheMegabytes)
+            throws IOException {
         try {
             var file = location.folder().open(location.name());
             try {
@@ -354,7 +361,8 @@ public final class Storage implements AutoCloseable {
         }
     }
 
-    private static SnapshotMetadata check(StorageLocation location, MVStore store) throws StorageException {
+    private static SnapshotMetadata check(StorageLocation location, MVStore store)
+            throws StorageException {
         var meta = new StorageTable(open(store, INTERNAL_PREFIX + "meta"));
         var format = meta.get(FORMAT_KEY);
         if (format == null) {

@@ -2,9 +2,7 @@ package turtlelab.node.storage;
 
 import java.io.IOException;
 
-/**
- * Thrown when a state file cannot be used. The message names the file, the reason and the fix.
- */
+/** Thrown when a state file cannot be used. The message names the file, the reason and the fix. */
 public final class StorageException extends IOException {
     private static final long serialVersionUID = 1;
 

@@ -2,9 +2,7 @@ package turtlelab.node.storage;
 
 import org.h2.mvstore.MVStore;
 
-/**
- * A reader's hold on the pages it may read; see {@link Storage#pin}. Its owner closes it once.
- */
+/** A reader's hold on the pages it may read; see {@link Storage#pin}. Its owner closes it once. */
 public final class StoragePin implements AutoCloseable {
     private final Storage storage;
     private final MVStore.TxCounter counter;

@@ -44,8 +44,8 @@ public final class StorageTable {
     }
 
     /**
- * Iterates upwards from a key (inclusive) over the current content; later changes are not seen.
- */
+     * Iterates upwards from a key (inclusive) over the current content; later changes are not seen.
+     */
     public Entries from(Bytes key) {
         return new Entries(map.cursor(key.raw()));
     }
@@ -54,9 +54,7 @@ public final class StorageTable {
         return map;
     }
 
-    /**
- * A cursor: {@link #next} advances, the other methods read the current entry.
- */
+    /** A cursor: {@link #next} advances, the other methods read the current entry. */
     public static final class Entries {
         private final Cursor<byte[], byte[]> cursor;
 

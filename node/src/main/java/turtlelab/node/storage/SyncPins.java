@@ -4,7 +4,11 @@ import org.h2.mvstore.MVStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pins that keep two commits intact on disk: the newest and the last synced one. <p>MVStore reuses the space of dead chunks. If it reused chunks of the last <em>synced</em> commit, a power loss could leave neither that commit (overwritten) nor a newer one (not synced). So each of these commits pins a store version until it is superseded.
+ * The pins that keep two commits intact on disk: the newest and the last synced one.
+ *
+ * <p>MVStore reuses the space of dead chunks. If it reused chunks of the last <em>synced</em>
+ * commit, a power loss could leave neither that commit (overwritten) nor a newer one (not synced).
+ * So each of these commits pins a store version until it is superseded.
  */
 final class SyncPins {
     private final MVStore store;
@@ -59,9 +63,7 @@ final class SyncPins {
         }
     }
 
-    /**
- * Compared by identity, since two commits may have the same metadata.
- */
+    /** Compared by identity, since two commits may have the same metadata. */
     private static final class Commit {
         private final SnapshotMetadata metadata;
         private final MVStore.TxCounter counter;

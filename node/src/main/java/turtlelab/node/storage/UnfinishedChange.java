@@ -4,7 +4,9 @@ import java.nio.ByteBuffer;
 import turtlelab.node.base.Bytes;
 
 /**
- * An undo record for a partly flushed change, which consists of exactly the entries of one table from a key on. It is stored with the parts so that recovery can remove them; see {@link Storage#commitPart}.
+ * An undo record for a partly flushed change, which consists of exactly the entries of one table
+ * from a key on. It is stored with the parts so that recovery can remove them; see {@link
+ * Storage#commitPart}.
  */
 public record UnfinishedChange(String table, Bytes from) {
     Bytes encoded() {
@@ -14,9 +16,7 @@ public record UnfinishedChange(String table, Bytes from) {
         return Bytes.wrap(buffer.array());
     }
 
-    /**
- * The inverse of {@link #encoded}.
- */
+    /** The inverse of {@link #encoded}. */
     static UnfinishedChange decoded(Bytes encoded) {
         var buffer = encoded.asByteBuffer();
         var name = new byte[buffer.getInt()];

@@ -1,6 +1,4 @@
-/**
- * Durable ordered tables in one MVStore file, and their snapshots.
- */
+/** Durable ordered tables in one MVStore file, and their snapshots. */
 @NullMarked
 package turtlelab.node.storage;
 

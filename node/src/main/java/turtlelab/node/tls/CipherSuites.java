@@ -3,15 +3,11 @@ package turtlelab.node.tls;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import turtlelab.join.tls.Tls;
+import turtlelab.common.tls.Tls;
 
-/**
- * The allowed TLS 1.2 cipher suites; the defaults if none is named. TLS 1.3 is not affected.
- */
+/** The allowed TLS 1.2 cipher suites; the defaults if none is named. TLS 1.3 is not affected. */
 public record CipherSuites(List<String> names) {
-    /**
- * The suites that Go knows; Java disables the insecure ones.
- */
+    /** The suites that Go knows; Java disables the insecure ones. */
     private static final Pattern KNOWN =
             Pattern.compile(
                     "TLS_((RSA|ECDHE_RSA|ECDHE_ECDSA)_WITH_)?"
@@ -19,9 +15,7 @@ public record CipherSuites(List<String> names) {
                             + "|AES_128_(CBC|GCM)_SHA256|AES_256_GCM_SHA384"
                             + "|CHACHA20_POLY1305_SHA256)");
 
-    /**
- * Parses comma-separated names; throws {@link IllegalArgumentException} with etcd's text.
- */
+    /** Parses comma-separated names; throws {@link IllegalArgumentException} with etcd's text. */
     public static CipherSuites parse(String text) {
         var names =
                 Stream.of(text.split(",", -1))

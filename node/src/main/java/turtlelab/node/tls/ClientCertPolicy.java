@@ -8,14 +8,16 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import turtlelab.join.srv.ReverseLookup;
-import turtlelab.join.tls.CertificateInfo;
-import turtlelab.join.tls.Pem;
-import turtlelab.join.tls.CaTrustManager;
-import turtlelab.join.tls.TlsFileException;
+import turtlelab.common.discovery.dns.ReverseLookup;
+import turtlelab.common.tls.CaTrustManager;
+import turtlelab.common.tls.CertificateInfo;
+import turtlelab.common.tls.Pem;
+import turtlelab.common.tls.TlsFileException;
 
 /**
- * The requirements on a client certificate besides its CA's signature. An empty string disables a check.
+ * The requirements on a client certificate besides its CA's signature. An empty string disables a
+ * check.
+ *
  * @param crlFile a CRL file, read at each handshake
  * @param commonName the required common name
  * @param host a host that it must be valid for
@@ -53,10 +55,9 @@ public record ClientCertPolicy(String crlFile, String commonName, String host, b
         return crlFile.isEmpty() ? Set.of() : Pem.revoked(Path.of(crlFile));
     }
 
-    /**
- * May block on DNS.
- */
-    void checkAddress(CertificateInfo certificate, InetAddress from) throws CaTrustManager.RejectedException {
+    /** May block on DNS. */
+    void checkAddress(CertificateInfo certificate, InetAddress from)
+            throws CaTrustManager.RejectedException {
         if (verifiesSan && !certificate.hosts().isEmpty() && !matchesAddress(certificate, from)) {
             throw new CaTrustManager.RejectedException(
                     "tls: \"%s\" does not match any of %s; add it to the caller's certificate"

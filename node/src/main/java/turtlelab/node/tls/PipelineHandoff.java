@@ -13,9 +13,7 @@ import java.nio.channels.SocketChannel;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/**
- * An adapter that hands a partly read connection to a Netty pipeline, and takes it back.
- */
+/** An adapter that hands a partly read connection to a Netty pipeline, and takes it back. */
 record PipelineHandoff(SocketChannel socket, Optional<TlsConnection> tls) {
 
     void attach(ChannelPipeline pipeline, ByteBuffer prefix, Consumer<Channel> onActive) {
@@ -23,9 +21,7 @@ record PipelineHandoff(SocketChannel socket, Optional<TlsConnection> tls) {
         pipeline.addLast(new ReplayHandler(prefix, onActive));
     }
 
-    /**
- * The client's address, with the user from its certificate.
- */
+    /** The client's address, with the user from its certificate. */
     SocketAddress withUser(SocketAddress address) {
         var user = tls.flatMap(TlsConnection::user);
         return user.isPresent() && address instanceof InetSocketAddress known
@@ -41,9 +37,7 @@ record PipelineHandoff(SocketChannel socket, Optional<TlsConnection> tls) {
         return new AcceptedConnection(socket, unread, tls);
     }
 
-    /**
- * An SSL handler for an engine whose handshake is already complete.
- */
+    /** An SSL handler for an engine whose handshake is already complete. */
     private static final class PostHandshakeHandler extends SslHandler {
         private final TlsConnection tls;
 

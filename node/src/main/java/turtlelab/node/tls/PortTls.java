@@ -14,18 +14,20 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import turtlelab.join.tls.CertificateInfo;
-import turtlelab.join.tls.CertificateIssuer;
-import turtlelab.join.tls.CertifiedKey;
-import turtlelab.join.tls.Tls;
-import turtlelab.join.tls.TlsFiles;
-import turtlelab.join.tls.CaTrustManager;
-import turtlelab.join.tls.TlsFileException;
+import turtlelab.common.tls.CaTrustManager;
+import turtlelab.common.tls.CertificateInfo;
+import turtlelab.common.tls.CertificateIssuer;
+import turtlelab.common.tls.CertifiedKey;
+import turtlelab.common.tls.Tls;
+import turtlelab.common.tls.TlsFileException;
+import turtlelab.common.tls.TlsFiles;
 import turtlelab.node.base.HttpUrl;
 import turtlelab.node.base.UrlSet;
 
 /**
- * The TLS context of one port, for inbound connections and outbound ones to peers. Certificate and key are reloaded when their files change; while they do not match, the last valid pair stays in use. Thread-safe; may block on disk I/O.
+ * The TLS context of one port, for inbound connections and outbound ones to peers. Certificate and
+ * key are reloaded when their files change; while they do not match, the last valid pair stays in
+ * use. Thread-safe; may block on disk I/O.
  */
 public final class PortTls {
     private static final Logger LOG = LoggerFactory.getLogger(PortTls.class);
@@ -47,14 +49,17 @@ public final class PortTls {
     }
 
     /**
- * Reads all files, first generating auto-TLS ones for these URLs; throws {@link TlsFileException}.
- */
+     * Reads all files, first generating auto-TLS ones for these URLs; throws {@link
+     * TlsFileException}.
+     */
     public static PortTls open(PortTlsConfig config, UrlSet urls) {
         var _ = config.certPolicy().revoked();
         var files = config.files();
         if (config.autoTls() && !areValid(files)) {
             var hosts = urls.urls().stream().map(HttpUrl::bareHost).distinct().toList();
-            CertificateIssuer.selfSigned(new CertificateIssuer.Request("etcd", "", hosts, Instant.now().plus(AUTO_TLS_VALIDITY)))
+            CertificateIssuer.selfSigned(
+                            new CertificateIssuer.Request(
+                                    "etcd", "", hosts, Instant.now().plus(AUTO_TLS_VALIDITY)))
                     .write(Path.of(files.certificate()), Path.of(files.key()));
         }
         return new PortTls(config);
@@ -76,9 +81,7 @@ public final class PortTls {
         return config.requiresClientCert();
     }
 
-    /**
- * The current context, reloaded if the files have changed.
- */
+    /** The current context, reloaded if the files have changed. */
     public synchronized Tls current() {
         var seen = stamps();
         if (!seen.equals(stamps)) {
@@ -109,9 +112,7 @@ public final class PortTls {
                 : List.of();
     }
 
-    /**
- * Uses ctime, which even {@code cp -p} and {@code chmod} change.
- */
+    /** Uses ctime, which even {@code cp -p} and {@code chmod} change. */
     private static String stamp(String file) {
         try {
             return Files.readAttributes(Path.of(file), "unix:ino,size,ctime").toString();
@@ -120,9 +121,7 @@ public final class PortTls {
         }
     }
 
-    /**
- * An engine for connecting to a peer, whose certificate must match the URL's host.
- */
+    /** An engine for connecting to a peer, whose certificate must match the URL's host. */
     public SSLEngine clientEngine(HttpUrl url) {
         var engine = current().context().createSSLEngine(url.bareHost(), url.port());
         engine.setUseClientMode(true);
@@ -134,9 +133,7 @@ public final class PortTls {
         return engine;
     }
 
-    /**
- * ALPN prefers HTTP/1, which curl and browsers need; gRPC clients offer only h2.
- */
+    /** ALPN prefers HTTP/1, which curl and browsers need; gRPC clients offer only h2. */
     SSLEngine serverEngine() {
         var engine = current().context().createSSLEngine();
         engine.setUseClientMode(false);
@@ -150,8 +147,8 @@ public final class PortTls {
     }
 
     /**
- * Validates a client after the handshake; returns its common name if that is used as the user.
- */
+     * Validates a client after the handshake; returns its common name if that is used as the user.
+     */
     Optional<String> verifyClient(SSLEngine engine, InetAddress from) throws SSLException {
         if (!config.requiresClientCert()) {
             return Optional.empty();

@@ -1,10 +1,11 @@
 package turtlelab.node.tls;
 
 import java.util.List;
-import turtlelab.join.tls.TlsFiles;
+import turtlelab.common.tls.TlsFiles;
 
 /**
  * The TLS flags of one port.
+ *
  * @param clientCertAuth a client certificate is required, and its common name is the user
  * @param autoTls the node generates a self-signed certificate and trusts those of its peers
  */
@@ -24,9 +25,7 @@ public record PortTlsConfig(
                     new CipherSuites(List.of()),
                     TlsVersions.ALL);
 
-    /**
- * A name restriction also requires one, since it would otherwise have no effect.
- */
+    /** A name restriction also requires one, since it would otherwise have no effect. */
     boolean requiresClientCert() {
         return clientCertAuth
                 || !files.caFile().isEmpty()

@@ -6,9 +6,7 @@ import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A Netty channel for an accepted TCP connection.
- */
+/** A Netty channel for an accepted TCP connection. */
 final class TcpChannel extends NioSocketChannel implements AcceptedChannel {
     private final PipelineHandoff handoff;
 

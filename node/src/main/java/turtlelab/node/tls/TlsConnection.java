@@ -12,12 +12,12 @@ import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLException;
 
 /**
- * The server side of a TLS connection. No library is used, because the server that gets a connection is chosen from its first decrypted bytes. It blocks if its socket does, and holds no buffer while idle.
+ * The server side of a TLS connection. No library is used, because the server that gets a
+ * connection is chosen from its first decrypted bytes. It blocks if its socket does, and holds no
+ * buffer while idle.
  */
 public final class TlsConnection {
-    /**
- * A TLS record's header: type, version, length.
- */
+    /** A TLS record's header: type, version, length. */
     private static final int HEADER_BYTES = 5;
 
     private static final int MIN_READ = 2048;
@@ -36,10 +36,12 @@ public final class TlsConnection {
     }
 
     /**
- * Performs the handshake, on a socket in blocking mode.
- * @throws SSLException if either side rejects the other; the client has been notified
- */
-    public static TlsConnection accept(AcceptedConnection accepted, PortTls tls) throws IOException {
+     * Performs the handshake, on a socket in blocking mode.
+     *
+     * @throws SSLException if either side rejects the other; the client has been notified
+     */
+    public static TlsConnection accept(AcceptedConnection accepted, PortTls tls)
+            throws IOException {
         var connection = new TlsConnection(accepted.socket(), tls.serverEngine());
         connection.pushBack(accepted.prefix());
         try {
@@ -61,16 +63,12 @@ public final class TlsConnection {
         }
     }
 
-    /**
- * The client's common name, if that is used as the user; it may be empty.
- */
+    /** The client's common name, if that is used as the user; it may be empty. */
     public Optional<String> user() {
         return user;
     }
 
-    /**
- * Reads plaintext, with the semantics of a socket read.
- */
+    /** Reads plaintext, with the semantics of a socket read. */
     public synchronized int read(ByteBuffer into) throws IOException {
         while (!decrypted.hasRemaining()) {
             int count = unwrapRecord();
@@ -84,9 +82,7 @@ public final class TlsConnection {
         return count;
     }
 
-    /**
- * Whether buffered data can be read without the socket being readable.
- */
+    /** Whether buffered data can be read without the socket being readable. */
     public synchronized boolean hasBufferedData() {
         return decrypted.hasRemaining() || encrypted.remaining() >= recordLength();
     }
@@ -102,9 +98,7 @@ public final class TlsConnection {
         return false;
     }
 
-    /**
- * Sends close_notify or a pending alert, on a best-effort basis.
- */
+    /** Sends close_notify or a pending alert, on a best-effort basis. */
     public synchronized void closeOutbound() {
         engine.closeOutbound();
         try {
@@ -114,9 +108,7 @@ public final class TlsConnection {
         }
     }
 
-    /**
- * The connection to hand to a server, starting with the bytes already read.
- */
+    /** The connection to hand to a server, starting with the bytes already read. */
     public synchronized AcceptedConnection accepted(ByteBuffer seen) {
         var all = joined(seen, decrypted);
         decrypted = EMPTY;
@@ -127,9 +119,7 @@ public final class TlsConnection {
         return engine;
     }
 
-    /**
- * Hands the buffered ciphertext to the engine's next owner.
- */
+    /** Hands the buffered ciphertext to the engine's next owner. */
     synchronized ByteBuffer takeEncrypted() {
         var taken = encrypted;
         encrypted = EMPTY;
@@ -143,12 +133,11 @@ public final class TlsConnection {
     private int recordLength() {
         return encrypted.remaining() < HEADER_BYTES
                 ? HEADER_BYTES
-                : HEADER_BYTES + encrypted.getChar(encrypted.position() + HEADER_BYTES - Character.BYTES);
+                : HEADER_BYTES
+                        + encrypted.getChar(encrypted.position() + HEADER_BYTES - Character.BYTES);
     }
 
-    /**
- * Positive if a record was decrypted; otherwise the socket read's result.
- */
+    /** Positive if a record was decrypted; otherwise the socket read's result. */
     private int unwrapRecord() throws IOException {
         if (engine.isInboundDone()) {
             return -1;
@@ -174,9 +163,7 @@ public final class TlsConnection {
         return count;
     }
 
-    /**
- * Runs the engine's delegated tasks and sends its protocol messages.
- */
+    /** Runs the engine's delegated tasks and sends its protocol messages. */
     private void driveEngine() throws IOException {
         while (true) {
             switch (engine.getHandshakeStatus()) {

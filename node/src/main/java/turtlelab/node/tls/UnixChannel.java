@@ -18,7 +18,8 @@ import java.nio.channels.AlreadyConnectedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Netty channel for an accepted Unix socket connection. Netty's own class is final, so it could not pass the certificate's user to gRPC.
+ * A Netty channel for an accepted Unix socket connection. Netty's own class is final, so it could
+ * not pass the certificate's user to gRPC.
  */
 final class UnixChannel extends AbstractNioByteChannel implements AcceptedChannel {
     private static final SocketAddress LOOPBACK =
@@ -83,9 +84,7 @@ final class UnixChannel extends AbstractNioByteChannel implements AcceptedChanne
         return region.transferTo(handoff.socket(), region.transferred());
     }
 
-    /**
- * No server here supports half-closed connections.
- */
+    /** No server here supports half-closed connections. */
     @Override
     protected ChannelFuture shutdownInput() {
         return close();

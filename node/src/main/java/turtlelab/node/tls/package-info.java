@@ -1,6 +1,4 @@
-/**
- * TLS on a node's ports, and accepted connections with or without it.
- */
+/** TLS on a node's ports, and accepted connections with or without it. */
 @NullMarked
 package turtlelab.node.tls;
 

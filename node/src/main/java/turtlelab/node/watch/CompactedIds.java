@@ -4,7 +4,9 @@ import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 
 /**
- * The IDs of a stream's watches that a compaction has canceled. As in etcd, they stay reserved until the client cancels them; otherwise a late cancel would hit a new watch. Some clients never cancel, so only the newest are kept. Watch thread only.
+ * The IDs of a stream's watches that a compaction has canceled. As in etcd, they stay reserved
+ * until the client cancels them; otherwise a late cancel would hit a new watch. Some clients never
+ * cancel, so only the newest are kept. Watch thread only.
  */
 final class CompactedIds {
     static final int MAX_IDS = 1024;

@@ -4,11 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
-import turtlelab.node.state.kv.KvView;
-import turtlelab.node.state.kv.KvView.Event;
+import turtlelab.node.state.mvcc.KvView;
+import turtlelab.node.state.mvcc.KvView.Event;
 
 /**
- * A matcher of history events to the watches of an index. Events that many watches share are collected and encoded once.
+ * A matcher of history events to the watches of an index. Events that many watches share are
+ * collected and encoded once.
  */
 final class EventMatcher {
     private final KvView kv;
@@ -19,9 +20,10 @@ final class EventMatcher {
     }
 
     /**
- * Matches a batch of whole revisions.
- * @param sender receives each watch that has events; may remove it from the index
- */
+     * Matches a batch of whole revisions.
+     *
+     * @param sender receives each watch that has events; may remove it from the index
+     */
     void deliver(KvView.History history, WatchIndex index, BiConsumer<KvWatch, EventBatch> sender) {
         for (var event : history.events()) {
             index.find(event.kv().key(), group -> collect(group, event));
@@ -47,9 +49,7 @@ final class EventMatcher {
         group.pending.add(event);
     }
 
-    /**
- * A group's events, in the variants that its watches request.
- */
+    /** A group's events, in the variants that its watches request. */
     private final class GroupEvents {
         private static final int VARIANTS = 8;
 

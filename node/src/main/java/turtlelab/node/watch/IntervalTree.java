@@ -3,10 +3,12 @@ package turtlelab.node.watch;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.state.kv.KeyRange;
+import turtlelab.node.state.mvcc.KeyRange;
 
 /**
- * An interval tree of watcher groups: a treap ordered by range start, then end, in which each node stores its subtree's greatest end. A lookup is logarithmic in the number of ranges, plus the cost of its matches. Priorities come from the ranges' hashes, so it needs no randomness.
+ * An interval tree of watcher groups: a treap ordered by range start, then end, in which each node
+ * stores its subtree's greatest end. A lookup is logarithmic in the number of ranges, plus the cost
+ * of its matches. Priorities come from the ranges' hashes, so it needs no randomness.
  */
 final class IntervalTree {
     private @Nullable Node root;
@@ -61,9 +63,7 @@ final class IntervalTree {
         root = without(root, range);
     }
 
-    /**
- * Visits each group whose range contains the key, in range order.
- */
+    /** Visits each group whose range contains the key, in range order. */
     void find(Bytes key, Consumer<WatcherGroup> visitor) {
         find(root, key, visitor);
     }

@@ -1,15 +1,15 @@
 package turtlelab.node.watch;
 
 import org.jspecify.annotations.Nullable;
-import turtlelab.node.state.kv.KeyRange;
+import turtlelab.node.state.mvcc.KeyRange;
 
 /**
- * A cursor over the history of a key range. It is either synced, and found through the index when its keys change, or lagging, and reads from the history. Watch thread only. Kept small because there may be a hundred thousand, nearly all idle.
+ * A cursor over the history of a key range. It is either synced, and found through the index when
+ * its keys change, or lagging, and reads from the history. Watch thread only. Kept small because
+ * there may be a hundred thousand, nearly all idle.
  */
 final class KvWatch {
-    /**
- * Including its entries in its stream and in an index.
- */
+    /** Including its entries in its stream and in an index. */
     private static final long FIXED_BYTES = 400;
 
     final WatchStream stream;
@@ -18,15 +18,14 @@ final class KvWatch {
     final WatchStreamRequest.Options options;
 
     /**
- * While lagging, the first revision not yet sent. While synced, the first revision it wants, which may be in the future.
- */
+     * While lagging, the first revision not yet sent. While synced, the first revision it wants,
+     * which may be in the future.
+     */
     long next;
 
     boolean lagging;
 
-    /**
- * Whether it has received nothing since the last progress notification.
- */
+    /** Whether it has received nothing since the last progress notification. */
     boolean idle = true;
 
     /** Its group in the index of watches, or null while it is not indexed. */

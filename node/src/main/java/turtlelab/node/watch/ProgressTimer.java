@@ -6,7 +6,8 @@ import java.util.function.Consumer;
 import turtlelab.node.base.TimeSource;
 
 /**
- * A schedule of each stream's progress notifications. As in etcd, the interval has up to 10% jitter, so that streams are not all notified at once. Watch thread.
+ * A schedule of each stream's progress notifications. As in etcd, the interval has up to 10%
+ * jitter, so that streams are not all notified at once. Watch thread.
  */
 final class ProgressTimer {
     private static final int SPREAD = 997;
@@ -23,9 +24,7 @@ final class ProgressTimer {
         this.intervalNanos = interval.toNanos();
     }
 
-    /**
- * Schedules a stream that has a watch with progress notifications.
- */
+    /** Schedules a stream that has a watch with progress notifications. */
     void add(WatchStream stream) {
         if (!stream.inTimer) {
             stream.inTimer = true;
@@ -36,17 +35,13 @@ final class ProgressTimer {
         }
     }
 
-    /**
- * The time until the next stream is due, capped at the given maximum.
- */
+    /** The time until the next stream is due, capped at the given maximum. */
     long nanosLeft(long max) {
         var next = streams.peek();
         return next == null ? max : Math.clamp(next.progressDue - time.nanos(), 0, max);
     }
 
-    /**
- * Visits the streams that are due, and reschedules those that still want notifications.
- */
+    /** Visits the streams that are due, and reschedules those that still want notifications. */
     void fireDue(Consumer<WatchStream> due) {
         for (var next = streams.peek();
                 next != null && time.isPast(next.progressDue);

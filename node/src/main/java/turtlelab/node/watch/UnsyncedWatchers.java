@@ -4,10 +4,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import turtlelab.node.state.kv.KvView;
+import turtlelab.node.state.mvcc.KvView;
 
 /**
- * A round-robin queue of lagging watches, which catch up from the history in bounded steps. Each step starts at the next watch's revision and also serves others that start within the same batch. Only streams whose clients are ready are queued. Watch thread.
+ * A round-robin queue of lagging watches, which catch up from the history in bounded steps. Each
+ * step starts at the next watch's revision and also serves others that start within the same batch.
+ * Only streams whose clients are ready are queued. Watch thread.
  */
 final class UnsyncedWatchers {
     private static final int WATCHES_PER_STEP = 512;
@@ -17,18 +19,12 @@ final class UnsyncedWatchers {
     private final ArrayDeque<WatchStream> queue = new ArrayDeque<>();
     private int lagging;
 
-    /**
- * A listener for watches that stop lagging.
- */
+    /** A listener for watches that stop lagging. */
     interface Listener {
-        /**
- * The watch has caught up.
- */
+        /** The watch has caught up. */
         void synced(KvWatch watch);
 
-        /**
- * The watch's next revision is compacted.
- */
+        /** The watch's next revision is compacted. */
         void compacted(KvWatch watch);
     }
 
@@ -37,9 +33,7 @@ final class UnsyncedWatchers {
         this.matcher = matcher;
     }
 
-    /**
- * Adds a watch, which catches up from its next revision.
- */
+    /** Adds a watch, which catches up from its next revision. */
     void add(KvWatch watch) {
         watch.lagging = true;
         watch.stream.lagging.add(watch);
@@ -48,18 +42,14 @@ final class UnsyncedWatchers {
         schedule(watch.stream);
     }
 
-    /**
- * Marks a watch as not lagging; it is dropped from its stream's queue lazily.
- */
+    /** Marks a watch as not lagging; it is dropped from its stream's queue lazily. */
     void remove(KvWatch watch) {
         watch.lagging = false;
         watch.stream.laggingCount--;
         lagging--;
     }
 
-    /**
- * Queues the stream if it has lagging watches and is writable.
- */
+    /** Queues the stream if it has lagging watches and is writable. */
     void schedule(WatchStream stream) {
         if (!stream.inSyncQueue && !stream.lagging.isEmpty() && stream.isWritable()) {
             stream.inSyncQueue = true;
@@ -76,9 +66,10 @@ final class UnsyncedWatchers {
     }
 
     /**
- * One bounded step.
- * @param syncedTo the revision that synced watches have reached
- */
+     * One bounded step.
+     *
+     * @param syncedTo the revision that synced watches have reached
+     */
     void step(long syncedTo, Listener listener) {
         var streams = new ArrayList<WatchStream>();
         var watches = take(streams);
@@ -89,9 +80,7 @@ final class UnsyncedWatchers {
         streams.forEach(this::schedule);
     }
 
-    /**
- * The next queued watches that can share a step; always includes the first.
- */
+    /** The next queued watches that can share a step; always includes the first. */
     private List<KvWatch> take(List<WatchStream> streams) {
         var taken = new ArrayList<KvWatch>();
         for (int visited = 0; visited < WATCHES_PER_STEP && !queue.isEmpty(); ) {
@@ -114,9 +103,7 @@ final class UnsyncedWatchers {
         return taken;
     }
 
-    /**
- * Sends one batch of history to the watches, and advances them.
- */
+    /** Sends one batch of history to the watches, and advances them. */
     private void read(List<KvWatch> watches, long syncedTo) {
         var index = new WatchIndex();
         watches.forEach(index::add);

@@ -5,7 +5,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A signal that wakes the watch thread for new revisions or stream activity. It is on the path of every write, so it is nearly free while the thread is awake.
+ * A signal that wakes the watch thread for new revisions or stream activity. It is on the path of
+ * every write, so it is nearly free while the thread is awake.
  */
 final class WakeupSignal {
     private final AtomicBoolean signaled = new AtomicBoolean();
@@ -21,9 +22,7 @@ final class WakeupSignal {
         }
     }
 
-    /**
- * Waits for a signal or the timeout; an earlier signal counts. One thread only.
- */
+    /** Waits for a signal or the timeout; an earlier signal counts. One thread only. */
     void await(long nanos) {
         waiter = Thread.currentThread();
         if (!signaled.get()) {

@@ -5,10 +5,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import turtlelab.node.state.kv.KvView;
+import turtlelab.node.state.mvcc.KvView;
 
 /**
- * A dispatcher that creates and cancels this member's watches and sends them their events. It has no thread of its own; {@link WatchHub} drives it.
+ * A dispatcher that creates and cancels this member's watches and sends them their events. It has
+ * no thread of its own; {@link WatchHub} drives it.
  */
 final class WatchDispatcher implements UnsyncedWatchers.Listener {
     private final KvView kv;
@@ -22,21 +23,18 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
     private final long maxBytes;
     private int watches;
 
-    /**
- * The bytes in use of the memory budget for watches.
- */
+    /** The bytes in use of the memory budget for watches. */
     private long bytes;
 
-    /**
- * Synced watches have received everything up to this revision.
- */
+    /** Synced watches have received everything up to this revision. */
     private long syncedTo;
 
     /**
- * Creates a dispatcher without streams.
- * @param events the counters for all streams
- * @param maxBytes the memory budget for watches
- */
+     * Creates a dispatcher without streams.
+     *
+     * @param events the counters for all streams
+     * @param maxBytes the memory budget for watches
+     */
     WatchDispatcher(KvView kv, ProgressTimer timer, WatchEventCounts events, long maxBytes) {
         this.maxBytes = maxBytes;
         this.kv = kv;
@@ -47,9 +45,7 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
         this.syncedTo = kv.revision();
     }
 
-    /**
- * Handles a stream's pending requests and state changes.
- */
+    /** Handles a stream's pending requests and state changes. */
     void process(WatchStream stream) {
         if (stream.isClosed()) {
             close(stream);
@@ -71,9 +67,7 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
         unsynced.schedule(stream);
     }
 
-    /**
- * Sends a bounded batch of newly published events.
- */
+    /** Sends a bounded batch of newly published events. */
     void sendNewEvents() {
         var newest = kv.revision();
         if (index.size() == 0) {
@@ -92,16 +86,12 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
         }
     }
 
-    /**
- * Advances lagging watches by one bounded step.
- */
+    /** Advances lagging watches by one bounded step. */
     void syncLagging() {
         unsynced.step(syncedTo, this);
     }
 
-    /**
- * Answers the progress requests of streams that have caught up.
- */
+    /** Answers the progress requests of streams that have caught up. */
     void sendRequestedProgress() {
         awaitingProgress.removeIf(
                 stream -> {
@@ -112,14 +102,13 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
                         return false;
                     }
                     stream.progressRevision = 0;
-                    stream.respond(new WatchStreamResponse.Progress(WatchStreamResponse.ALL, syncedTo));
+                    stream.respond(
+                            new WatchStreamResponse.Progress(WatchStreamResponse.ALL, syncedTo));
                     return true;
                 });
     }
 
-    /**
- * Sends progress notifications to the idle watches of streams that are due.
- */
+    /** Sends progress notifications to the idle watches of streams that are due. */
     void notifyProgress() {
         timer.fireDue(this::notifyProgress);
     }
@@ -144,9 +133,7 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
         watch.stream.respond(new WatchStreamResponse.Compacted(watch.id, kv.compactedRevision()));
     }
 
-    /**
- * A negative start means "from now on", unless there has been a compaction.
- */
+    /** A negative start means "from now on", unless there has been a compaction. */
     private boolean isFromNowOn(long start) {
         return start == 0 || (start < 0 && kv.compactedRevision() <= 0);
     }
@@ -182,7 +169,8 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
         }
     }
 
-    private static void refuse(WatchStream stream, WatchStreamResponse.Reason reason, long revision) {
+    private static void refuse(
+            WatchStream stream, WatchStreamResponse.Reason reason, long revision) {
         stream.respond(new WatchStreamResponse.Refused(reason, revision));
     }
 
@@ -206,9 +194,7 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
         bytes += ids.estimatedSize();
     }
 
-    /**
- * Pending progress requests are coalesced.
- */
+    /** Pending progress requests are coalesced. */
     private void requestProgress(WatchStream stream) {
         if (stream.progressRevision == 0) {
             awaitingProgress.add(stream);
@@ -259,9 +245,7 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
         }
     }
 
-    /**
- * Skips compacted revisions, after a snapshot install or a very long pause.
- */
+    /** Skips compacted revisions, after a snapshot install or a very long pause. */
     private void skipTo(long compacted) {
         for (var stream : List.copyOf(streams)) {
             for (var watch : List.copyOf(stream.watches.values())) {

@@ -4,13 +4,12 @@ import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Event counters of all streams. Thread-safe.
+ *
  * @param waiting queued for their clients
  * @param sent sent since startup, counted once per watch
  */
 record WatchEventCounts(LongAdder waiting, LongAdder sent) {
-    /**
- * Creates counters at zero.
- */
+    /** Creates counters at zero. */
     WatchEventCounts() {
         this(new LongAdder(), new LongAdder());
     }

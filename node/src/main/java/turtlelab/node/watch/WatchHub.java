@@ -9,7 +9,10 @@ import turtlelab.node.consensus.FatalHandler;
 import turtlelab.node.replica.Replica;
 
 /**
- * The owner of this member's watches and of the {@code watch} thread. The thread sleeps until revisions are published or a client sends a request; it then reads the new history once and notifies the matching watches. In between, lagging watches catch up in small steps, so none delays the others. An idle watch costs only memory.
+ * The owner of this member's watches and of the {@code watch} thread. The thread sleeps until
+ * revisions are published or a client sends a request; it then reads the new history once and
+ * notifies the matching watches. In between, lagging watches catch up in small steps, so none
+ * delays the others. An idle watch costs only memory.
  */
 public final class WatchHub implements AutoCloseable {
     private static final long MAX_SLEEP_NANOS = 1_000_000_000;
@@ -27,18 +30,21 @@ public final class WatchHub implements AutoCloseable {
     private volatile boolean listening;
     private volatile boolean closed;
 
-    private WatchHub(Replica replica, TimeSource time, Duration progressInterval, FatalHandler fatal) {
+    private WatchHub(
+            Replica replica, TimeSource time, Duration progressInterval, FatalHandler fatal) {
         this.timer = new ProgressTimer(time, progressInterval);
-        this.dispatcher = new WatchDispatcher(replica.state().kv(), timer, events, HeapShares.WATCHES);
+        this.dispatcher =
+                new WatchDispatcher(replica.state().kv(), timer, events, HeapShares.WATCHES);
         this.fatal = fatal;
         this.thread = Thread.ofPlatform().daemon().name("watch").unstarted(this::run);
     }
 
     /**
- * Starts the thread.
- * @param progressInterval between two progress notifications
- * @param fatal called if a bug stops the thread, since stalled watches must not look idle
- */
+     * Starts the thread.
+     *
+     * @param progressInterval between two progress notifications
+     * @param fatal called if a bug stops the thread, since stalled watches must not look idle
+     */
     public static WatchHub start(
             Replica replica, TimeSource time, Duration progressInterval, FatalHandler fatal) {
         var watchHub = new WatchHub(replica, time, progressInterval, fatal);
@@ -47,9 +53,7 @@ public final class WatchHub implements AutoCloseable {
         return watchHub;
     }
 
-    /**
- * Opens a stream. The client may send one request, and more as flow control allows.
- */
+    /** Opens a stream. The client may send one request, and more as flow control allows. */
     public WatchStream open(WatchClient client) {
         return new WatchStream(
                 client,
@@ -65,9 +69,7 @@ public final class WatchHub implements AutoCloseable {
         return stats;
     }
 
-    /**
- * The events sent since startup, counted once per watch.
- */
+    /** The events sent since startup, counted once per watch. */
     public long sentEvents() {
         return events.sent().sum();
     }
@@ -88,9 +90,7 @@ public final class WatchHub implements AutoCloseable {
         }
     }
 
-    /**
- * On the path of every write; without streams the thread is not woken.
- */
+    /** On the path of every write; without streams the thread is not woken. */
     private void published() {
         if (listening) {
             wakeup.signal();

@@ -4,10 +4,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.state.kv.KeyRange;
+import turtlelab.node.state.mvcc.KeyRange;
 
 /**
- * An index from keys to watches: single keys in a hash map, ranges in an interval tree. Watches of the same range form a group. Not thread-safe.
+ * An index from keys to watches: single keys in a hash map, ranges in an interval tree. Watches of
+ * the same range form a group. Not thread-safe.
  */
 final class WatchIndex {
     private final Map<Bytes, WatcherGroup> keys = new HashMap<>();
@@ -36,9 +37,7 @@ final class WatchIndex {
         }
     }
 
-    /**
- * Visits each group whose range contains the key.
- */
+    /** Visits each group whose range contains the key. */
     void find(Bytes key, Consumer<WatcherGroup> visitor) {
         var single = keys.get(key);
         if (single != null) {

@@ -10,7 +10,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The watches of one client on one stream. Requests go into a mailbox, from any thread; everything else belongs to the watch thread. <p>Responses go straight to the client while it is ready, otherwise into a bounded queue. When that is full a watch lags, and reads its events from the history later. So a slow client costs bounded memory.
+ * The watches of one client on one stream. Requests go into a mailbox, from any thread; everything
+ * else belongs to the watch thread.
+ *
+ * <p>Responses go straight to the client while it is ready, otherwise into a bounded queue. When
+ * that is full a watch lags, and reads its events from the history later. So a slow client costs
+ * bounded memory.
  */
 public final class WatchStream {
     private static final int MAX_WAITING = 4096;
@@ -33,9 +38,7 @@ public final class WatchStream {
     long progressDue;
     boolean inTimer;
 
-    /**
- * The revision that a pending progress request waits for; 0 for none.
- */
+    /** The revision that a pending progress request waits for; 0 for none. */
     long progressRevision;
 
     private final ArrayDeque<WatchStreamResponse> waiting = new ArrayDeque<>();
@@ -44,34 +47,29 @@ public final class WatchStream {
     private long nextId;
 
     /**
- * A stream without watches.
- * @param owner notified, on any thread, when the stream needs processing
- * @param events the counters for all streams
- */
+     * A stream without watches.
+     *
+     * @param owner notified, on any thread, when the stream needs processing
+     * @param events the counters for all streams
+     */
     WatchStream(WatchClient client, Consumer<WatchStream> owner, WatchEventCounts events) {
         this.client = client;
         this.owner = owner;
         this.events = events;
     }
 
-    /**
- * Queues a client's request, within the limit set by {@link WatchClient#requestMore}.
- */
+    /** Queues a client's request, within the limit set by {@link WatchClient#requestMore}. */
     public void request(WatchStreamRequest request) {
         mailbox.add(request);
         schedule();
     }
 
-    /**
- * Signals that the client can take more responses.
- */
+    /** Signals that the client can take more responses. */
     public void ready() {
         schedule();
     }
 
-    /**
- * Signals that the client has disconnected, which cancels its watches.
- */
+    /** Signals that the client has disconnected, which cancels its watches. */
     public void closed() {
         closed = true;
         schedule();
@@ -81,16 +79,12 @@ public final class WatchStream {
         return closed;
     }
 
-    /**
- * Called before processing, so that any later activity schedules the stream again.
- */
+    /** Called before processing, so that any later activity schedules the stream again. */
     void clearScheduled() {
         scheduled.set(false);
     }
 
-    /**
- * The oldest request, or null. Once it is answered, the client may send another.
- */
+    /** The oldest request, or null. Once it is answered, the client may send another. */
     @Nullable WatchStreamRequest nextRequest() {
         var request = mailbox.poll();
         if (request != null) {
@@ -99,23 +93,17 @@ public final class WatchStream {
         return request;
     }
 
-    /**
- * Whether another response can be queued; if not, a watch must lag.
- */
+    /** Whether another response can be queued; if not, a watch must lag. */
     boolean hasCapacity() {
         return waiting.size() < MAX_WAITING && waitingBytes < MAX_WAITING_BYTES;
     }
 
-    /**
- * Whether the queue is empty and the client is ready.
- */
+    /** Whether the queue is empty and the client is ready. */
     boolean isWritable() {
         return waiting.isEmpty() && client.isReady();
     }
 
-    /**
- * Sends or queues a response, preserving order.
- */
+    /** Sends or queues a response, preserving order. */
     void respond(WatchStreamResponse response) {
         if (isWritable()) {
             send(response);
@@ -127,8 +115,9 @@ public final class WatchStream {
     }
 
     /**
- * Sends queued responses while the client is ready, and allows as many requests as were handled.
- */
+     * Sends queued responses while the client is ready, and allows as many requests as were
+     * handled.
+     */
     void flush() {
         while (!waiting.isEmpty() && client.isReady()) {
             var response = waiting.remove();
@@ -147,9 +136,7 @@ public final class WatchStream {
         client.send(response);
     }
 
-    /**
- * Drops the queued responses of a closed stream.
- */
+    /** Drops the queued responses of a closed stream. */
     void discard() {
         waiting.forEach(response -> events.waiting().add(-response.events()));
         waiting.clear();

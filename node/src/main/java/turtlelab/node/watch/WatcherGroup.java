@@ -4,18 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import turtlelab.node.state.kv.KeyRange;
-import turtlelab.node.state.kv.KvView.Event;
+import turtlelab.node.state.mvcc.KeyRange;
+import turtlelab.node.state.mvcc.KvView.Event;
 
-/**
- * A list of an index's watches on one range, with the range's pending events.
- */
+/** A list of an index's watches on one range, with the range's pending events. */
 final class WatcherGroup {
     final KeyRange range;
 
-    /**
- * Collected by an {@link EventMatcher}; empty between two deliveries.
- */
+    /** Collected by an {@link EventMatcher}; empty between two deliveries. */
     final List<Event> pending = new ArrayList<>(1);
 
     private @Nullable KvWatch first;

@@ -13,20 +13,17 @@ import turtlelab.node.app.flags.FlagSettings;
 import turtlelab.node.base.TimeSource;
 
 /**
- * A {@code turtled} whose wall clock is read from a file, in Unix seconds; the IDs of added members derive from it. Used to replay the seeds' transcripts.
+ * A {@code turtled} whose wall clock is read from a file, in Unix seconds; the IDs of added members
+ * derive from it. Used to replay the seeds' transcripts.
  */
 public final class ClockedNode {
 
-    /**
- * The environment variable that names the file.
- */
+    /** The environment variable that names the file. */
     public static final String FILE = "CLOCK";
 
     private ClockedNode() {}
 
-    /**
- * Runs until the process is terminated.
- */
+    /** Runs until the process is terminated. */
     public static void main(String[] args) throws Exception {
         var file = Path.of(requireNonNull(System.getenv(FILE), FILE));
         var settings = FlagSettings.of(FlagParser.parse(List.of(args)).values(), System.getenv());

@@ -11,12 +11,10 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.join.cluster.GatewayCluster;
+import turtlelab.common.client.GatewayCluster;
 import turtlelab.node.state.MemberTable.MemberInfo;
 
-/**
- * Tests nodes that join in one step: member add, start, catch-up, promotion.
- */
+/** Tests nodes that join in one step: member add, start, catch-up, promotion. */
 class ElasticNodeTest {
     @TempDir Path folder;
     private final List<TestNode> nodes = new ArrayList<>();
@@ -80,9 +78,7 @@ class ElasticNodeTest {
         return cluster.activePeers().getOrDefault(other, false);
     }
 
-    /**
- * Whatever the flags say: it has its identity, so discovery need not be reachable.
- */
+    /** Whatever the flags say: it has its identity, so discovery need not be reachable. */
     @Test
     void aNodeWithDataQueriesNeitherDnsNorAService() throws Exception {
         bootstrap();

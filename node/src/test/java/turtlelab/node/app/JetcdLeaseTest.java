@@ -25,9 +25,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import turtlelab.node.base.Closer;
 
-/**
- * Tests that jetcd keeps leases alive on full nodes until it closes. The tests mostly wait.
- */
+/** Tests that jetcd keeps leases alive on full nodes until it closes. The tests mostly wait. */
 @Execution(ExecutionMode.CONCURRENT)
 final class JetcdLeaseTest {
     private static final Duration LONGER_THAN_THE_TTL = Duration.ofSeconds(5);
@@ -106,9 +104,7 @@ final class JetcdLeaseTest {
         return lease;
     }
 
-    /**
- * A read that fails while there is no leader is inconclusive.
- */
+    /** A read that fails while there is no leader is inconclusive. */
     private static boolean isGone(Client client, ByteSequence key) {
         try {
             return wait(client.getKVClient().get(key)).getCount() == 0;

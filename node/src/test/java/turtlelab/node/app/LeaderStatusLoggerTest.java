@@ -15,7 +15,7 @@ import turtlelab.node.consensus.Membership;
 import turtlelab.node.consensus.Peer;
 import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.consensus.RaftStatus;
-import turtlelab.node.peer.PeerStatus;
+import turtlelab.node.transport.PeerStatus;
 
 final class LeaderStatusLoggerTest {
     @Test

@@ -12,14 +12,12 @@ import org.junit.jupiter.api.io.TempDir;
 import turtlelab.node.base.Closer;
 import turtlelab.node.base.HttpUrl;
 import turtlelab.node.consensus.RaftRole;
-import turtlelab.node.oracle.OracleEtcdctl;
-import turtlelab.node.oracle.RealEtcd;
-import turtlelab.node.peer.http.PeerHttpClient;
+import turtlelab.node.differential.OracleEtcdctl;
+import turtlelab.node.differential.RealEtcd;
 import turtlelab.node.tls.PortTls;
+import turtlelab.node.transport.http.PeerHttpClient;
 
-/**
- * Tests a learner on full nodes: which requests it serves, and its promotion.
- */
+/** Tests a learner on full nodes: which requests it serves, and its promotion. */
 final class LearnerTest {
     private static final String CANNOT = "etcdserver: rpc not supported for learner";
 
@@ -34,9 +32,7 @@ final class LearnerTest {
                     "/lease/leases", "{}",
                     "/cluster/member/list", "{}");
 
-    /**
- * The output of etcdctl 3.4.23 against an etcd 3.4.23 learner, without IDs and sizes.
- */
+    /** The output of etcdctl 3.4.23 against an etcd 3.4.23 learner, without IDs and sizes. */
     private static final Map<String, String> AT_A_LEARNER =
             Map.ofEntries(
                     Map.entry("endpoint status", ".*, false, true, \\d+, \\d+, \\d+, "),
@@ -113,7 +109,9 @@ final class LearnerTest {
 
             assertThat(joiner.v3("/cluster/member/list", "{}")).contains("\"code\":14");
             var peer = HttpUrl.parse(joiner.peerUrl());
-            assertThat(new PeerHttpClient(PortTls.NONE, Duration.ofSeconds(30)).fetchFirst(List.of(peer)))
+            assertThat(
+                            new PeerHttpClient(PortTls.NONE, Duration.ofSeconds(30))
+                                    .fetchFirst(List.of(peer)))
                     .isEmpty();
         }
     }

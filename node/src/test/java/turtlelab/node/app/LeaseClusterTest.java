@@ -13,9 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import turtlelab.node.base.Closer;
 import turtlelab.node.replica.Replica;
 
-/**
- * Tests leases on full nodes, across restarts, snapshots and leader changes.
- */
+/** Tests leases on full nodes, across restarts, snapshots and leader changes. */
 final class LeaseClusterTest {
     @TempDir private Path directory;
 
@@ -44,9 +42,7 @@ final class LeaseClusterTest {
         assertThat(follower.v3("/lease/timetolive", "{\"ID\":7}")).contains("\"TTL\":\"-1\"");
     }
 
-    /**
- * On a busy machine, starting that server can take longer than a lease's TTL.
- */
+    /** On a busy machine, starting that server can take longer than a lease's TTL. */
     @Test
     void aKeepaliveAtAFollowerDoesNotWaitForAnHttpServerOfTheLeader() throws Exception {
         var before = peerServerThreads();

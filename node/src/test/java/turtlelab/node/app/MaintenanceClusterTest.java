@@ -11,26 +11,24 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.node.app.upkeep.DamagedState;
+import turtlelab.node.app.maintenance.DamagedState;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.Closer;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.StateMachine;
 import turtlelab.node.member.MemberService.Response;
 import turtlelab.node.replica.Outcome;
-import turtlelab.node.replica.wire.CommandCodec;
-import turtlelab.node.replica.wire.ProposalId;
+import turtlelab.node.replica.codec.CommandCodec;
+import turtlelab.node.replica.codec.ProposalId;
+import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.Rejection;
-import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.alarm.Alarm;
 import turtlelab.node.state.alarm.RaisedAlarm;
-import turtlelab.node.state.kv.Operation;
+import turtlelab.node.state.mvcc.Operation;
 
-/**
- * Tests full nodes whose data is corrupt, or whose quorum is lost.
- */
+/** Tests full nodes whose data is corrupt, or whose quorum is lost. */
 final class MaintenanceClusterTest {
     private static final String CHECKED = "--experimental-corrupt-check-time=200ms";
 
@@ -74,7 +72,8 @@ final class MaintenanceClusterTest {
                                                         .alarms()
                                                         .contains(alarm)));
         assertThat(nodes.getFirst().node().replica().state().alarms()).containsExactly(alarm);
-        assertThat(put(nodes.getFirst(), "k")).isEqualTo(new ApplyResult.Refused(Rejection.CORRUPT));
+        assertThat(put(nodes.getFirst(), "k"))
+                .isEqualTo(new ApplyResult.Refused(Rejection.CORRUPT));
         assertRefusesReads(second);
 
         second.close();
@@ -89,9 +88,7 @@ final class MaintenanceClusterTest {
         assertThat(put(nodes.getFirst(), "k")).isInstanceOf(ApplyResult.Kv.class);
     }
 
-    /**
- * Simulates on a running member what a badly timed crash could do.
- */
+    /** Simulates on a running member what a badly timed crash could do. */
     @Test
     void aMemberThatHasAppliedAWriteTwiceIsFoundWhileItRuns() throws Exception {
         var nodes = start(43, CHECKED);
@@ -100,7 +97,8 @@ final class MaintenanceClusterTest {
         eventually(() -> third.state().kv().revision() == 2);
         var status = third.status();
         var again = CommandCodec.encode(new ProposalId(third.self(), 1), putting("k"));
-        var position = new RaftEntry(status.appliedIndex(), status.term(), EntryKind.COMMAND, again);
+        var position =
+                new RaftEntry(status.appliedIndex(), status.term(), EntryKind.COMMAND, again);
         ((StateMachine) third).apply(position);
         // The first write may have been compared already, and an idle cluster compares no more.
         eventually(() -> third.execute(putting("next")).join() instanceof Outcome.Applied);

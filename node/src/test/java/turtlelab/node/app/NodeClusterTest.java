@@ -22,9 +22,7 @@ import turtlelab.node.base.Closer;
 import turtlelab.node.discovery.DataDir;
 import turtlelab.node.member.MemberService.Response;
 
-/**
- * Integration tests of full nodes over loopback.
- */
+/** Integration tests of full nodes over loopback. */
 final class NodeClusterTest {
     @TempDir Path directory;
 
@@ -94,7 +92,8 @@ final class NodeClusterTest {
         var second = running.add(new TestNode(directory, 13, 2));
         var added = first.node().members().add(List.of(second.peerUrl()), false).join();
         assertThat(added).isInstanceOf(Response.Changed.class);
-        eventually(() -> !first.healthy()); // the response may arrive before Raft's own count changes
+        eventually(
+                () -> !first.healthy()); // the response may arrive before Raft's own count changes
 
         second.start(first.entry() + "," + second.entry(), "--initial-cluster-state=existing");
         eventually(second::healthy);
@@ -103,10 +102,12 @@ final class NodeClusterTest {
 
         eventually(() -> second.node().members().list().list().getLast().started());
         eventually(() -> removed(first, second));
-        assertThat(second.node().shutdownReason().get(10, TimeUnit.SECONDS)).isEqualTo(ShutdownCause.Reason.REMOVED);
+        assertThat(second.node().shutdownReason().get(10, TimeUnit.SECONDS))
+                .isEqualTo(ShutdownCause.Reason.REMOVED);
         second.close();
         second.start(first.entry());
-        assertThat(second.node().shutdownReason().get(10, TimeUnit.SECONDS)).isEqualTo(ShutdownCause.Reason.REMOVED);
+        assertThat(second.node().shutdownReason().get(10, TimeUnit.SECONDS))
+                .isEqualTo(ShutdownCause.Reason.REMOVED);
         assertThat(first.put("c", "alone")).isTrue();
     }
 

@@ -22,9 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests turtled as the discovery service for turtled and for real etcd nodes.
- */
+/** Tests turtled as the discovery service for turtled and for real etcd nodes. */
 class OwnDiscoveryServiceTest {
     private static final int SERVICE = 100;
     private static final String ETCD = "/usr/bin/etcd";
@@ -117,9 +115,7 @@ class OwnDiscoveryServiceTest {
                 .start();
     }
 
-    /**
- * The response; empty if there is none.
- */
+    /** The response; empty if there is none. */
     private String tryGet(String url) {
         try {
             return get(url);

@@ -7,9 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests etcd's documented recovery from an exceeded quota, on a full node.
- */
+/** Tests etcd's documented recovery from an exceeded quota, on a full node. */
 final class QuotaTest {
     private static final String FULL = "etcdserver: mvcc: database space exceeded";
     private static final String KIBIBYTES = "A".repeat(40_000);

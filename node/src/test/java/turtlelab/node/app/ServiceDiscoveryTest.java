@@ -23,12 +23,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.join.cluster.GatewayCluster;
-import turtlelab.join.cluster.RemoteKeySpace;
+import turtlelab.common.client.GatewayCluster;
+import turtlelab.common.client.RemoteKeySpace;
 
-/**
- * Tests turtled with a real etcd as its discovery service.
- */
+/** Tests turtled with a real etcd as its discovery service. */
 class ServiceDiscoveryTest {
     private static final String CLIENT = "http://127.8.60.100:2379";
     private static final String PEER = "http://127.8.60.100:2380";
@@ -133,9 +131,7 @@ class ServiceDiscoveryTest {
         eventually("the cluster gets healthy", () -> nodes.stream().allMatch(TestNode::healthy));
     }
 
-    /**
- * etcd 3.6's discovery protocol, using the keys of an older etcd.
- */
+    /** etcd 3.6's discovery protocol, using the keys of an older etcd. */
     @Test
     void v3DiscoveryWorksThroughARealEtcd() throws Exception {
         var keys = new RemoteKeySpace(new GatewayCluster(List.of(CLIENT), Duration.ofSeconds(5)));

@@ -123,23 +123,17 @@ public final class TestNode implements AutoCloseable {
         return status == 200 || status == 201;
     }
 
-    /**
- * The full response to a linearizable read.
- */
+    /** The full response to a linearizable read. */
     public String get(String key) throws IOException, InterruptedException {
         return send(request("/v2/keys/" + key + "?quorum=true").GET()).body();
     }
 
-    /**
- * The full response to any GET.
- */
+    /** The full response to any GET. */
     public String fetch(String path) throws IOException, InterruptedException {
         return send(request(path).GET()).body();
     }
 
-    /**
- * The full response of the JSON gateway.
- */
+    /** The full response of the JSON gateway. */
     public String v3(String path, String json) throws IOException, InterruptedException {
         var body = HttpRequest.BodyPublishers.ofString(json);
         return send(request("/v3" + path).POST(body)).body();

@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A {@code turtled} in its own process, so that tests can kill it.
- */
+/** A {@code turtled} in its own process, so that tests can kill it. */
 public final class TurtledProcess implements AutoCloseable {
     private static final long SIGINT_BIT = 1 << 1;
     private static final int TRAINING_SECONDS = 360;
@@ -30,8 +28,8 @@ public final class TurtledProcess implements AutoCloseable {
     }
 
     /**
- * Starts it by the launcher, with a small heap and C1 only unless the environment overrides it.
- */
+     * Starts it by the launcher, with a small heap and C1 only unless the environment overrides it.
+     */
     public static TurtledProcess start(
             Path log, Map<String, String> environment, List<String> flags) throws IOException {
         trainOnce();
@@ -57,9 +55,7 @@ public final class TurtledProcess implements AutoCloseable {
         }
     }
 
-    /**
- * Starts it by any command that runs turtled.
- */
+    /** Starts it by any command that runs turtled. */
     public static TurtledProcess launch(
             Path log, Map<String, String> environment, List<String> command) throws IOException {
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
@@ -74,9 +70,7 @@ public final class TurtledProcess implements AutoCloseable {
         process.destroy();
     }
 
-    /**
- * Ctrl-C; or the equivalent SIGTERM if the test runner ignores Ctrl-C.
- */
+    /** Ctrl-C; or the equivalent SIGTERM if the test runner ignores Ctrl-C. */
     public void interrupt() throws IOException, InterruptedException {
         var status = Path.of("/proc/" + process.pid() + "/status");
         var ignored =
@@ -91,9 +85,7 @@ public final class TurtledProcess implements AutoCloseable {
         signal(ignored ? "TERM" : "INT");
     }
 
-    /**
- * SIGSTOP.
- */
+    /** SIGSTOP. */
     public void pause() throws IOException, InterruptedException {
         signal("STOP");
     }
@@ -119,9 +111,7 @@ public final class TurtledProcess implements AutoCloseable {
         return process.isAlive();
     }
 
-    /**
- * The exit code; fails if the process is still running after this many seconds.
- */
+    /** The exit code; fails if the process is still running after this many seconds. */
     public int exitWithin(int seconds) throws InterruptedException {
         if (!process.waitFor(seconds, TimeUnit.SECONDS)) {
             throw new AssertionError("still running after " + seconds + " s:\n" + output());

@@ -14,11 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.node.app.supervisor.NotifySocket;
+import turtlelab.node.app.systemd.NotifySocket;
 
-/**
- * Tests that need a real process: exit codes, signals, crashes.
- */
+/** Tests that need a real process: exit codes, signals, crashes. */
 final class TurtledProcessTest {
     @TempDir Path directory;
 
@@ -50,9 +48,7 @@ final class TurtledProcessTest {
         }
     }
 
-    /**
- * For units of {@code Type=notify}; the other members are not running.
- */
+    /** For units of {@code Type=notify}; the other members are not running. */
     @Test
     @EnabledOnOs(OS.LINUX)
     void theServiceManagerIsNotifiedOnceItListensEvenWithoutQuorum() throws Throwable {

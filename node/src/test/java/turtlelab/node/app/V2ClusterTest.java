@@ -19,9 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import turtlelab.node.base.Closer;
 import turtlelab.node.http.v2.RawHttp;
 
-/**
- * Tests that v2 users, roles and history survive restarts and snapshots.
- */
+/** Tests that v2 users, roles and history survive restarts and snapshots. */
 final class V2ClusterTest {
     private static final String FORM = "Content-Type: application/x-www-form-urlencoded";
 

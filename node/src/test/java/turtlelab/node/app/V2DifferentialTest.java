@@ -10,14 +10,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
-import turtlelab.join.base.ThoroughMode;
+import turtlelab.common.base.ThoroughMode;
+import turtlelab.node.differential.RealEtcd;
 import turtlelab.node.http.v2.HttpScript;
 import turtlelab.node.http.v2.HttpScript.Engine;
 import turtlelab.node.http.v2.RawHttp;
-import turtlelab.node.oracle.RealEtcd;
 
 /**
- * Runs the same HTTP scripts against a fresh node and a fresh etcd: each response must match the script, including indexes and error bodies. Where the two differ on purpose the script holds both responses and the reason. {@code -Dv2.record=true} writes both responses into {@code target}, for review before they go into a script.
+ * Runs the same HTTP scripts against a fresh node and a fresh etcd: each response must match the
+ * script, including indexes and error bodies. Where the two differ on purpose the script holds both
+ * responses and the reason. {@code -Dv2.record=true} writes both responses into {@code target}, for
+ * review before they go into a script.
  */
 final class V2DifferentialTest {
     private static final List<String> SCRIPTS =

@@ -13,9 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.node.base.Closer;
 
-/**
- * Tests {@code /v2/stats} and the v2 store's metrics on a full cluster.
- */
+/** Tests {@code /v2/stats} and the v2 store's metrics on a full cluster. */
 final class V2StatsClusterTest {
     private static final int WRITES = 20;
 

@@ -20,14 +20,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import turtlelab.join.tls.CertificateIssuer;
+import turtlelab.common.tls.CertificateIssuer;
 import turtlelab.node.replica.ManualNodeTime;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.auth.AuthInfo;
 
-/**
- * Tests simple tokens and JWTs, valid and forged.
- */
+/** Tests simple tokens and JWTs, valid and forged. */
 class TokenProviderTest {
     private static final Duration TTL = Duration.ofMinutes(5);
     private static final AuthInfo ANN = new AuthInfo(AuthInfo.Method.JWT, "ann", 7);
@@ -87,7 +85,8 @@ class TokenProviderTest {
                                 "RS256", Optional.empty(), Optional.of(folder.resolve("public"))),
                         TTL,
                         time);
-        assertThat(tokens.authenticate(token(method("RS256", "rsa"), "RS256", CLAIMS))).contains(ANN);
+        assertThat(tokens.authenticate(token(method("RS256", "rsa"), "RS256", CLAIMS)))
+                .contains(ANN);
         assertThat(tokens.issue("ann", 7)).isEmpty();
     }
 

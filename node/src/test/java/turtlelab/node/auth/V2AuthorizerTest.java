@@ -59,9 +59,12 @@ class V2AuthorizerTest {
     @Test
     void anAnonymousCallerIsAGuest() throws Exception {
         var anonymous = new V2Credentials.Anonymous();
-        assertThat(guard.mayAccess(anonymous, new V2Authorizer.Access("/pub/a", false, false))).isTrue();
-        assertThat(guard.mayAccess(anonymous, new V2Authorizer.Access("/pub/a", false, true))).isFalse();
-        assertThat(guard.mayAccess(anonymous, new V2Authorizer.Access("/one", false, false))).isFalse();
+        assertThat(guard.mayAccess(anonymous, new V2Authorizer.Access("/pub/a", false, false)))
+                .isTrue();
+        assertThat(guard.mayAccess(anonymous, new V2Authorizer.Access("/pub/a", false, true)))
+                .isFalse();
+        assertThat(guard.mayAccess(anonymous, new V2Authorizer.Access("/one", false, false)))
+                .isFalse();
     }
 
     @Test
@@ -83,10 +86,13 @@ class V2AuthorizerTest {
     @Test
     void aCallerIsReadFromItsHeader() {
         assertThat(V2Credentials.of(null)).isEqualTo(new V2Credentials.Anonymous());
-        assertThat(V2Credentials.of("Basic YTpiOmM=")).isEqualTo(new V2Credentials.Basic("a", "b:c"));
+        assertThat(V2Credentials.of("Basic YTpiOmM="))
+                .isEqualTo(new V2Credentials.Basic("a", "b:c"));
         assertThat(V2Credentials.of("basic YTo=")).isEqualTo(new V2Credentials.Basic("a", ""));
         for (var garbled : List.of("Bearer x", "Basic", "Basic !", "Basic YQ==")) {
-            assertThat(V2Credentials.of(garbled)).as(garbled).isEqualTo(new V2Credentials.Malformed());
+            assertThat(V2Credentials.of(garbled))
+                    .as(garbled)
+                    .isEqualTo(new V2Credentials.Malformed());
         }
     }
 

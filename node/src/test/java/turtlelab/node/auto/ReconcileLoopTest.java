@@ -7,21 +7,17 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import turtlelab.join.auto.AutoKeys;
-import turtlelab.join.auto.DecisionLogEntry;
-import turtlelab.join.auto.ReconcilePolicy;
+import turtlelab.common.membership.auto.AutoKeys;
+import turtlelab.common.membership.auto.DecisionLogEntry;
+import turtlelab.common.membership.auto.ReconcilePolicy;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.consensus.StateMachine.RoleChange;
 import turtlelab.node.replica.FakeReplica;
 
-/**
- * Tests when the loop runs; its decisions are tested elsewhere.
- */
+/** Tests when the loop runs; its decisions are tested elsewhere. */
 class ReconcileLoopTest {
-    /**
- * Far longer than any of these tests, so every pass must come from a wakeup.
- */
+    /** Far longer than any of these tests, so every pass must come from a wakeup. */
     private static final Duration POLL_INTERVAL = Duration.ofHours(1);
 
     private final FakeReplica replica = new FakeReplica();
@@ -29,7 +25,8 @@ class ReconcileLoopTest {
             ReconcileLoop.start(
                     replica,
                     ReconcilePolicy.DEFAULT,
-                    new ReconcileLoop.Context(TimeSource.SYSTEM, new SplittableRandom(7), POLL_INTERVAL));
+                    new ReconcileLoop.Context(
+                            TimeSource.SYSTEM, new SplittableRandom(7), POLL_INTERVAL));
 
     @AfterEach
     void stop() throws InterruptedException {
@@ -50,9 +47,7 @@ class ReconcileLoopTest {
                         .toList();
     }
 
-    /**
- * Otherwise a poll interval would add to the election time after a leader's death.
- */
+    /** Otherwise a poll interval would add to the election time after a leader's death. */
     @Test
     void aNewLeaderReconcilesAtOnce() throws InterruptedException {
         var term = replica.status().term();

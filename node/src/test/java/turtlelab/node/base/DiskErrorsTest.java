@@ -21,7 +21,9 @@ class DiskErrorsTest {
         var failure = new IllegalStateException("writing failed", new UncheckedIOException(full));
         assertThat(DiskErrors.describe(failure, FOLDER))
                 .hasValue(
-                        "the disk is full: /data/turtle1/member/state.mv: No space left on device; free some space, then start this node again: nothing that was acknowledged is lost");
+                        "the disk is full: /data/turtle1/member/state.mv: No space left on device;"
+                                + " free some space, then start this node again: nothing that was"
+                                + " acknowledged is lost");
     }
 
     @ParameterizedTest
@@ -45,7 +47,9 @@ class DiskErrorsTest {
 
     @Test
     void aBugIsNotADiskError() {
-        assertThat(DiskErrors.describe(new IllegalStateException("No space left on device"), FOLDER))
+        assertThat(
+                        DiskErrors.describe(
+                                new IllegalStateException("No space left on device"), FOLDER))
                 .isEmpty();
         assertThat(DiskErrors.describe(new IOException("the log is closed"), FOLDER)).isEmpty();
     }

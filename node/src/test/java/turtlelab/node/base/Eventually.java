@@ -6,23 +6,17 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A polling wait, with a timeout, for the effects of other threads and nodes.
- */
+/** A polling wait, with a timeout, for the effects of other threads and nodes. */
 public final class Eventually {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final long FIRST_STEP_NANOS = 10_000_000;
 
-    /**
- * The backoff limit: on a busy machine, frequent polling itself causes the delay.
- */
+    /** The backoff limit: on a busy machine, frequent polling itself causes the delay. */
     private static final long MAX_STEP_NANOS = 80_000_000;
 
     private Eventually() {}
 
-    /**
- * A condition to wait for; an exception counts as not true yet.
- */
+    /** A condition to wait for; an exception counts as not true yet. */
     @FunctionalInterface
     public interface Condition {
         boolean holds() throws Exception;
@@ -34,9 +28,10 @@ public final class Eventually {
     }
 
     /**
- * Returns once it holds; fails after two minutes.
- * @param what a description for the failure message
- */
+     * Returns once it holds; fails after two minutes.
+     *
+     * @param what a description for the failure message
+     */
     public static void eventually(String what, Condition condition) {
         long deadline = TimeSource.SYSTEM.deadline(TIMEOUT);
         @Nullable Exception last = null;

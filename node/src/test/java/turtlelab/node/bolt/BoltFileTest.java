@@ -20,9 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.node.base.Bytes;
 
-/**
- * Tests that trees of every height round-trip, and that format violations are rejected.
- */
+/** Tests that trees of every height round-trip, and that format violations are rejected. */
 class BoltFileTest {
     private static final int FIRST_LEAF = 4 * BoltPage.SIZE;
 
@@ -63,7 +61,8 @@ class BoltFileTest {
     @Test
     void aPageBeyondTheEndIsRefused() throws IOException {
         var file = usual();
-        assertRefused(file.putLong(branches(file).getFirst() + BoltPage.HEADER + 8, 9999), "page 9999");
+        assertRefused(
+                file.putLong(branches(file).getFirst() + BoltPage.HEADER + 8, 9999), "page 9999");
     }
 
     @Test
@@ -149,9 +148,7 @@ class BoltFileTest {
         return bytes;
     }
 
-    /**
- * The offsets of the branch pages.
- */
+    /** The offsets of the branch pages. */
     private static List<Integer> branches(ByteBuffer file) {
         return IntStream.iterate(0, at -> at < file.capacity(), at -> at + BoltPage.SIZE)
                 .filter(

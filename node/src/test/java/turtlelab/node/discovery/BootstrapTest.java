@@ -13,8 +13,8 @@ import turtlelab.node.base.HttpUrl;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.base.UrlSet;
 import turtlelab.node.consensus.Peer;
-import turtlelab.node.discovery.BootstrapDecision.NewCluster;
 import turtlelab.node.discovery.BootstrapDecision.Join;
+import turtlelab.node.discovery.BootstrapDecision.NewCluster;
 import turtlelab.node.discovery.BootstrapDecision.Refused;
 import turtlelab.node.discovery.BootstrapDecision.Restart;
 import turtlelab.node.discovery.BootstrapFlags.InitialList;
@@ -112,9 +112,7 @@ final class BootstrapTest {
                                 + " unixs: ");
     }
 
-    /**
- * A container's env file keeps quotes that a shell would strip.
- */
+    /** A container's env file keeps quotes that a shell would strip. */
     @Test
     void quotationMarksInTheListAreNamedAsTheCause() {
         assertThat(refusal(flags("turtle1", "turtle1=\"http://10.0.0.2:2380\"", false)))
@@ -160,7 +158,9 @@ final class BootstrapTest {
     void joiningFailsWhenNoMemberResponds() {
         assertThat(refusal(flags("turtle1", THREE, true)))
                 .isEqualTo(
-                        "no response from http://10.0.0.3:2380, http://10.0.0.4:2380 (cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs)");
+                        "no response from http://10.0.0.3:2380, http://10.0.0.4:2380 (cannot fetch"
+                            + " cluster info from peer urls: could not retrieve cluster information"
+                            + " from the given URLs)");
     }
 
     @Test
@@ -169,7 +169,9 @@ final class BootstrapTest {
         var list = "a=http://10.0.0.3:2380,turtle1=http://10.0.0.2:2380";
         assertThat(refusal(flags("turtle1", list, true)))
                 .isEqualTo(
-                        "--initial-cluster has turtle1=http://10.0.0.2:2380, which is not a member: run `etcdctl member add turtle1 --peer-urls=http://10.0.0.2:2380` first (error validating peerURLs: member count is unequal)");
+                        "--initial-cluster has turtle1=http://10.0.0.2:2380, which is not a member:"
+                            + " run `etcdctl member add turtle1 --peer-urls=http://10.0.0.2:2380`"
+                            + " first (error validating peerURLs: member count is unequal)");
     }
 
     @Test
@@ -195,7 +197,10 @@ final class BootstrapTest {
         var list = "a=http://10.0.0.3:2380,turtle1=http://10.0.0.2:2380";
         assertThat(refusal(flags("turtle1", list, true)))
                 .isEqualTo(
-                        "--initial-cluster lacks the member at http://10.0.0.9:2380, which was added and never started, and has turtle1=http://10.0.0.2:2380, which is not a member (error validating peerURLs: no match found for existing member)");
+                        "--initial-cluster lacks the member at http://10.0.0.9:2380, which was"
+                            + " added and never started, and has turtle1=http://10.0.0.2:2380,"
+                            + " which is not a member (error validating peerURLs: no match found"
+                            + " for existing member)");
     }
 
     @Test

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.node.consensus.log.FileLogDirectory;
+import turtlelab.node.consensus.wal.FileLogDirectory;
 
 /** A rejected second open must not release the lock that this process holds. */
 class DirectoryLockTest {

@@ -7,7 +7,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the code and text of etcd 3.4's errors. {@code GrpcErrorsTest}, {@code OutcomeErrorsTest} and the scripts test when each is returned. Not implemented: "leader changed" and "waiting for the applied index took too long" (reads retry until their deadline), "possibly due to connection lost" (the leader reports on a forwarded proposal), "not capable" (there is one protocol version).
+ * Tests the code and text of etcd 3.4's errors. {@code GrpcErrorsTest}, {@code OutcomeErrorsTest}
+ * and the scripts test when each is returned. Not implemented: "leader changed" and "waiting for
+ * the applied index took too long" (reads retry until their deadline), "possibly due to connection
+ * lost" (the leader reports on a forwarded proposal), "not capable" (there is one protocol
+ * version).
  */
 class EtcdErrorTest {
     private static final String THEIRS =
@@ -75,9 +79,7 @@ class EtcdErrorTest {
             DEADLINE_EXCEEDED context deadline exceeded
             """;
 
-    /**
- * Errors with no equivalent in etcd.
- */
+    /** Errors with no equivalent in etcd. */
     private static final String OURS =
             """
             INVALID_ARGUMENT etcdserver: invalid compare in txn request

@@ -62,10 +62,9 @@ class AccessRulesTest {
         }
     }
 
-    /**
- * Uses a raw socket, since HTTP clients do not allow setting the Host header.
- */
-    private static String send(TestPort port, String method, String path, String host, String origin)
+    /** Uses a raw socket, since HTTP clients do not allow setting the Host header. */
+    private static String send(
+            TestPort port, String method, String path, String host, String origin)
             throws IOException {
         var from = origin.isEmpty() ? "" : "Origin: " + origin + "\r\n";
         var request =

@@ -13,22 +13,21 @@ import org.junit.jupiter.api.Test;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.grpc.RequestLimits;
 
-/**
- * Tests malformed request bodies, and bodies that compete for memory.
- */
+/** Tests malformed request bodies, and bodies that compete for memory. */
 class BadBodyTest {
     private static final String HEAD = "POST /v3/kv/put HTTP/1.1\r\nHost: test\r\n";
 
-    /**
- * One body of the maximum size uses the whole budget.
- */
+    /** One body of the maximum size uses the whole budget. */
     private static final int BUDGET_BYTES = 1 << 20;
 
     private TestPort port;
 
     @BeforeEach
     void open() throws Exception {
-        port = new TestPort(new RequestLimits(128, 1_572_864, BUDGET_BYTES, BUDGET_BYTES, Duration.ofSeconds(1)));
+        port =
+                new TestPort(
+                        new RequestLimits(
+                                128, 1_572_864, BUDGET_BYTES, BUDGET_BYTES, Duration.ofSeconds(1)));
     }
 
     @AfterEach
@@ -58,7 +57,8 @@ class BadBodyTest {
             for (int i = 0; i < 200; i++) {
                 clients.add(client(HEAD + "Content-Length: 1073741824\r\n\r\n{"));
             }
-            var answer = TestHttpResponse.of("POST", port.url() + "/v3/kv/put", "{\"key\":\"YQ==\"}");
+            var answer =
+                    TestHttpResponse.of("POST", port.url() + "/v3/kv/put", "{\"key\":\"YQ==\"}");
             assertThat(answer.status()).isEqualTo(200);
         } finally {
             for (var client : clients) {
@@ -79,9 +79,7 @@ class BadBodyTest {
         }
     }
 
-    /**
- * Waits until the earlier requests have been admitted.
- */
+    /** Waits until the earlier requests have been admitted. */
     private void awaitNoMoreMemory() throws IOException {
         long declared = BodyBudget.MAX_BODY_BYTES;
         long deadline = TimeSource.SYSTEM.deadline(Duration.ofSeconds(60));

@@ -16,9 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests that misbehaving clients and heavy load do not affect other clients.
- */
+/** Tests that misbehaving clients and heavy load do not affect other clients. */
 class ClientPortRobustnessTest {
     private static final byte[] PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII);
     private static final int WAIT_MILLIS = 20_000;
@@ -102,14 +100,13 @@ class ClientPortRobustnessTest {
         assertHealthy();
     }
 
-    /**
- * etcd resets such a stream without a response.
- */
+    /** etcd resets such a stream without a response. */
     @Test
     void anHttpPathRequestedOverHttp2GetsAResponse() throws Exception {
         try (var client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_2).build();
                 var socket = connect()) {
-            // Java's client cannot use HTTP/2 with prior knowledge, so the frames are written by hand. Its upgrade must fall back to HTTP/1.
+            // Java's client cannot use HTTP/2 with prior knowledge, so the frames are written by
+            // hand. Its upgrade must fall back to HTTP/1.
             socket.getOutputStream().write(PREFACE);
             socket.getOutputStream().write(emptySettings());
             socket.getOutputStream().write(getHealth());

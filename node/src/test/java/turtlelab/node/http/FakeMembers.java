@@ -12,7 +12,8 @@ import turtlelab.node.replica.Replica;
 import turtlelab.node.state.MemberTable;
 
 /**
- * A fake that sends membership changes straight to the replica, without checks. {@link #setNextResult} overrides one result.
+ * A fake that sends membership changes straight to the replica, without checks. {@link
+ * #setNextResult} overrides one result.
  */
 public final class FakeMembers implements MemberService {
     private final Replica replica;
@@ -25,9 +26,7 @@ public final class FakeMembers implements MemberService {
         this.replica = replica;
     }
 
-    /**
- * Sets the result of the next change.
- */
+    /** Sets the result of the next change. */
     synchronized void setNextResult(Response result) {
         next = Optional.of(result);
     }
@@ -42,9 +41,7 @@ public final class FakeMembers implements MemberService {
         return stalled.size();
     }
 
-    /**
- * Completes all waiting requests with an unknown outcome.
- */
+    /** Completes all waiting requests with an unknown outcome. */
     synchronized void resume() {
         stalls = false;
         var unknown = new Response.Failed(new Outcome.Change.Unknown(Outcome.Reason.TIMED_OUT));

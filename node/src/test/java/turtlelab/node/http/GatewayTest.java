@@ -184,7 +184,8 @@ class GatewayTest {
     void aRefusedMembershipChangeKeepsItsCode() throws Exception {
         port.members()
                 .setNextResult(
-                        new MemberService.Response.Refused(Rejection.NOT_ENOUGH_STARTED_MEMBERS, "2 of 3"));
+                        new MemberService.Response.Refused(
+                                Rejection.NOT_ENOUGH_STARTED_MEMBERS, "2 of 3"));
         var strict = post("/v3/cluster/member/add", "{\"peerURLs\":[\"http://127.0.0.1:1\"]}");
         assertThat(strict.status()).isEqualTo(500);
         assertThat(strict.body()).contains("\"code\":2");

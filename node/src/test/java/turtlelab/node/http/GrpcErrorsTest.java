@@ -44,9 +44,7 @@ import turtlelab.node.replica.Outcome;
 import turtlelab.node.replica.Outcome.Change;
 import turtlelab.node.state.Rejection;
 
-/**
- * Tests the exact code and text of every gRPC error.
- */
+/** Tests the exact code and text of every gRPC error. */
 class GrpcErrorsTest {
     private static final ByteString A = ByteString.copyFromUtf8("a");
 

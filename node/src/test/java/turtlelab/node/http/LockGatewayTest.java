@@ -6,9 +6,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests locks and elections as JSON, against responses recorded from etcd 3.4.23.
- */
+/** Tests locks and elections as JSON, against responses recorded from etcd 3.4.23. */
 class LockGatewayTest {
     private static final String HEADER =
             "\"header\":{\"cluster_id\":\"14841639068965178418\","

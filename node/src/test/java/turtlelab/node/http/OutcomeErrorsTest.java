@@ -35,9 +35,7 @@ import turtlelab.node.state.Command;
 import turtlelab.node.state.alarm.Alarm;
 import turtlelab.node.state.alarm.RaisedAlarm;
 
-/**
- * Tests the exact code and text of errors caused by the cluster's state, not by the request.
- */
+/** Tests the exact code and text of errors caused by the cluster's state, not by the request. */
 class OutcomeErrorsTest {
     private static final ByteString A = ByteString.copyFromUtf8("a");
     private static final RangeRequest RANGE = RangeRequest.newBuilder().setKey(A).build();
@@ -128,7 +126,8 @@ class OutcomeErrorsTest {
     @Test
     void aMembershipChangeBesideAnotherIsSafeToRepeat() {
         port.members()
-                .setNextResult(new Response.Failed(new Change.NotApplied(RaftRefusal.CHANGE_IN_PROGRESS)));
+                .setNextResult(
+                        new Response.Failed(new Change.NotApplied(RaftRefusal.CHANGE_IN_PROGRESS)));
         var add = MemberAddRequest.newBuilder().addPeerURLs("http://127.0.0.9:1").build();
         assertRefused(
                 "UNAVAILABLE",

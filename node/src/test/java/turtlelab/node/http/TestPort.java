@@ -4,17 +4,15 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import turtlelab.node.base.TimeSource;
-import turtlelab.node.front.ListenAddresses;
 import turtlelab.node.grpc.KeepalivePolicy;
 import turtlelab.node.grpc.RequestLimits;
 import turtlelab.node.lease.StandaloneLessor;
+import turtlelab.node.listener.ListenAddresses;
 import turtlelab.node.replica.FakeReplica;
 import turtlelab.node.replica.ThrowingHandler;
 import turtlelab.node.watch.WatchHub;
 
-/**
- * A client port on a free port of its own address, backed by a fake replica without Raft.
- */
+/** A client port on a free port of its own address, backed by a fake replica without Raft. */
 public final class TestPort implements AutoCloseable {
     private static final String HOST = "127.7.0.11";
     private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(100);

@@ -22,20 +22,16 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.node.oracle.RealEtcd;
+import turtlelab.node.differential.RealEtcd;
 
-/**
- * Tests the gateway over WebSockets, alone and compared with a real etcd.
- */
+/** Tests the gateway over WebSockets, alone and compared with a real etcd. */
 class WebSocketTest {
     private static final int TIMEOUT_SECONDS = 20;
     private static final String END = "the end";
 
     private static final String PUT = "{\"key\":\"Zm9v\",\"value\":\"YmFy\"}";
 
-    /**
- * A scripted exchange: the path, the number of responses and the messages to send.
- */
+    /** A scripted exchange: the path, the number of responses and the messages to send. */
     private record Exchange(String path, int responses, List<String> messages) {
         Exchange(String path, int responses, String... messages) {
             this(path, responses, List.of(messages));
@@ -84,9 +80,7 @@ class WebSocketTest {
         port.close();
     }
 
-    /**
- * A client that records responses and the end of the connection, whatever its cause.
- */
+    /** A client that records responses and the end of the connection, whatever its cause. */
     private static final class Client implements WebSocket.Listener, AutoCloseable {
         private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
         private final StringBuilder text = new StringBuilder();
@@ -127,9 +121,7 @@ class WebSocketTest {
             received.add(END);
         }
 
-        /**
- * Returns whether the message was written to the socket.
- */
+        /** Returns whether the message was written to the socket. */
         boolean send(String message) {
             return socket.sendText(message, true).handle((_, failure) -> failure == null).join();
         }

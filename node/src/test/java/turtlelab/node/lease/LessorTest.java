@@ -24,16 +24,14 @@ import turtlelab.node.consensus.StateMachine.RoleChange;
 import turtlelab.node.replica.FakeReplica;
 import turtlelab.node.replica.ManualNodeTime;
 import turtlelab.node.replica.Outcome;
+import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.MemberTable.MemberInfo;
 import turtlelab.node.state.Rejection;
-import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.auth.AuthInfo;
-import turtlelab.node.state.kv.Operation;
+import turtlelab.node.state.mvcc.Operation;
 
-/**
- * Tests lease timing: on the leader, within its term, and never too early.
- */
+/** Tests lease timing: on the leader, within its term, and never too early. */
 class LessorTest {
     private static final MemberId OTHER = new MemberId(2);
     private static final Duration TIMEOUT = Duration.ofSeconds(7);
@@ -163,9 +161,17 @@ class LessorTest {
         lead();
         assertThat(lessor.grant(0, -5, AuthInfo.ANONYMOUS).join().ttlSeconds()).isEqualTo(2);
         assertThat(lessor.grant(0, 1, AuthInfo.ANONYMOUS).join().id()).isPositive();
-        assertThat(lessor(Duration.ofMillis(1001)).grant(5, 0, AuthInfo.ANONYMOUS).join().ttlSeconds())
+        assertThat(
+                        lessor(Duration.ofMillis(1001))
+                                .grant(5, 0, AuthInfo.ANONYMOUS)
+                                .join()
+                                .ttlSeconds())
                 .isEqualTo(2);
-        assertThat(lessor(Duration.ofMillis(1400)).grant(6, 0, AuthInfo.ANONYMOUS).join().ttlSeconds())
+        assertThat(
+                        lessor(Duration.ofMillis(1400))
+                                .grant(6, 0, AuthInfo.ANONYMOUS)
+                                .join()
+                                .ttlSeconds())
                 .isEqualTo(3);
         assertThat(lessor.grant(-9, 9_000_000_000L, AuthInfo.ANONYMOUS).join().id()).isEqualTo(-9);
         lessor.tick();
@@ -176,7 +182,8 @@ class LessorTest {
                         applied ->
                                 assertThat(applied.result())
                                         .isEqualTo(
-                                                new ApplyResult.Refused(Rejection.LEASE_TTL_TOO_LARGE)));
+                                                new ApplyResult.Refused(
+                                                        Rejection.LEASE_TTL_TOO_LARGE)));
     }
 
     @Test
@@ -189,8 +196,7 @@ class LessorTest {
         advance(Duration.ofMillis(1_500));
         assertThat(lessor.timeToLive(7, false).join()).isEqualTo(running(8, 10));
         assertThat(lessor.timeToLive(7, true).join())
-                .isEqualTo(
-                        new LeaseResult.Alive(8, 10, List.of(Bytes.utf8("a"), Bytes.utf8("b"))));
+                .isEqualTo(new LeaseResult.Alive(8, 10, List.of(Bytes.utf8("a"), Bytes.utf8("b"))));
     }
 
     @Test
@@ -279,14 +285,14 @@ class LessorTest {
                             Outcome.Applied.class,
                             told ->
                                     assertThat(told.result())
-                                            .isEqualTo(new ApplyResult.Refused(Rejection.LEASE_EXISTS)));
+                                            .isEqualTo(
+                                                    new ApplyResult.Refused(
+                                                            Rejection.LEASE_EXISTS)));
         }
         assertThat(leases()).containsExactly(7L, 8L);
     }
 
-    /**
- * Most random generators can give two concurrent threads the same number.
- */
+    /** Most random generators can give two concurrent threads the same number. */
     @Test
     void theRandomGeneratorIsUsedByOneThreadAtATime() throws Exception {
         var inside = new AtomicInteger();
@@ -303,7 +309,8 @@ class LessorTest {
             var clients = new ArrayList<Thread>();
             for (int i = 0; i < 2; i++) {
                 clients.add(
-                        Thread.ofVirtual().start(() -> shared.grant(0, 10, AuthInfo.ANONYMOUS).join()));
+                        Thread.ofVirtual()
+                                .start(() -> shared.grant(0, 10, AuthInfo.ANONYMOUS).join()));
             }
             for (var client : clients) {
                 client.join();
@@ -338,9 +345,7 @@ class LessorTest {
         replica.becomeLeader();
     }
 
-    /**
- * Makes this member follow another leader.
- */
+    /** Makes this member follow another leader. */
     private void followAnother() {
         var voter = new MembershipChange.AddVoter(OTHER, List.of("http://10.0.0.2:2380"));
         replica.change(voter).join();
@@ -368,9 +373,7 @@ class LessorTest {
         return new LeaseResult.Alive(left, granted, List.of());
     }
 
-    /**
- * A fake leader that responds when the test says so.
- */
+    /** A fake leader that responds when the test says so. */
     private static final class OtherLeader implements LeaseForwarder {
         private final List<List<Long>> asked = new ArrayList<>();
         private CompletableFuture<Optional<List<LeaseResult>>> next = new CompletableFuture<>();

@@ -11,19 +11,18 @@ import turtlelab.node.consensus.StateMachine.RoleChange;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.MemberTable.MemberInfo;
 
-/**
- * A factory of lessors whose member is the leader and has no peers.
- */
+/** A factory of lessors whose member is the leader and has no peers. */
 public final class StandaloneLessor {
     private StandaloneLessor() {}
 
-    /**
- * Creates an unstarted lessor that leads in the replica's current term.
- */
+    /** Creates an unstarted lessor that leads in the replica's current term. */
     public static Lessor of(Replica replica) {
         var options =
                 new Lessor.Options(
-                        TimeSource.SYSTEM, new Random(1), Duration.ofSeconds(1), Duration.ofSeconds(7));
+                        TimeSource.SYSTEM,
+                        new Random(1),
+                        Duration.ofSeconds(1),
+                        Duration.ofSeconds(7));
         var lessor = new Lessor(replica, new NoForwarder(), options);
         var term = replica.status().term();
         lessor.roleChanged(new RoleChange(RaftRole.LEADER, term, replica.self()));

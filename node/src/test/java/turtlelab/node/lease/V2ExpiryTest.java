@@ -73,9 +73,7 @@ class V2ExpiryTest {
         return replica.state().v2().get(path, false, false) instanceof V2Result.Event;
     }
 
-    /**
- * A listener that records the size of each expiry batch.
- */
+    /** A listener that records the size of each expiry batch. */
     private static final class Batches implements V2Listener {
         final List<Integer> sizes = new ArrayList<>();
 
@@ -95,9 +93,7 @@ class V2ExpiryTest {
         }
     }
 
-    /**
- * A clock that advances only when the test moves it.
- */
+    /** A clock that advances only when the test moves it. */
     private static final class ManualClock implements TimeSource {
         long millis;
 

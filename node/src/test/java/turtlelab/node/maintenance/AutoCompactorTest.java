@@ -11,11 +11,9 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.replica.FakeReplica;
 import turtlelab.node.replica.ManualNodeTime;
 import turtlelab.node.state.Command;
-import turtlelab.node.state.kv.Operation;
+import turtlelab.node.state.mvcc.Operation;
 
-/**
- * Tests etcd 3.4's auto compaction rules with a manual clock.
- */
+/** Tests etcd 3.4's auto compaction rules with a manual clock. */
 class AutoCompactorTest {
     private final ManualNodeTime time = new ManualNodeTime();
 
@@ -92,14 +90,16 @@ class AutoCompactorTest {
     }
 
     /**
- * Polls at the policy's interval while the revision grows by one; returns the compaction targets.
- */
+     * Polls at the policy's interval while the revision grows by one; returns the compaction
+     * targets.
+     */
     private List<Long> minutes(AutoCompactor compactor, int polls, boolean isLeader) {
         var compacted = new ArrayList<Long>();
         for (int i = 0; i < polls; i++) {
             time.advance(compactor.pollInterval());
             var revision = 1 + time.nanos() / compactor.pollInterval().toNanos();
-            compactor.poll(time.nanos(), revision, isLeader)
+            compactor
+                    .poll(time.nanos(), revision, isLeader)
                     .ifPresent(
                             to -> {
                                 compacted.add(to);

@@ -16,7 +16,7 @@ import turtlelab.node.replica.FakeReplica;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.KvHash;
 import turtlelab.node.state.KvHash.Hashed;
-import turtlelab.node.state.kv.Operation;
+import turtlelab.node.state.mvcc.Operation;
 
 class InitialCorruptionCheckTest {
     private static final MemberId ONE = new MemberId(1);

@@ -108,7 +108,8 @@ final class ReplicatedMembersTest {
     void withoutALeaderNothingChanges() {
         replica.loseLeader();
         assertThat(add(URL))
-                .isEqualTo(new Response.Failed(new Outcome.Change.NotApplied(RaftRefusal.NO_LEADER)));
+                .isEqualTo(
+                        new Response.Failed(new Outcome.Change.NotApplied(RaftRefusal.NO_LEADER)));
         assertThat(members.leader()).isEmpty();
     }
 

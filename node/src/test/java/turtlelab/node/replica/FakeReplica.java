@@ -14,27 +14,29 @@ import turtlelab.node.consensus.MembershipChange;
 import turtlelab.node.consensus.RaftRefusal;
 import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.consensus.RaftStatus;
-import turtlelab.node.replica.upkeep.CorruptionGate;
-import turtlelab.node.replica.upkeep.Maintenance;
-import turtlelab.node.replica.upkeep.MaintenanceMetrics;
-import turtlelab.node.replica.wire.CommandCodec;
-import turtlelab.node.replica.wire.ProposalId;
-import turtlelab.node.state.ResponseBudget;
+import turtlelab.node.replica.codec.CommandCodec;
+import turtlelab.node.replica.codec.ProposalId;
+import turtlelab.node.replica.maintenance.CorruptionGate;
+import turtlelab.node.replica.maintenance.Maintenance;
+import turtlelab.node.replica.maintenance.MaintenanceMetrics;
+import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.KvHash;
 import turtlelab.node.state.MemberRecords;
 import turtlelab.node.state.Rejection;
-import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.ReplicatedState;
+import turtlelab.node.state.ResponseBudget;
 import turtlelab.node.state.StateView;
-import turtlelab.node.state.sum.HashCheckpoint;
-import turtlelab.node.state.sum.StateHashes;
-import turtlelab.node.storage.StateSnapshotReader;
+import turtlelab.node.state.corruption.HashCheckpoint;
+import turtlelab.node.state.corruption.StateHashes;
 import turtlelab.node.storage.SnapshotMetadata;
+import turtlelab.node.storage.StateSnapshotReader;
 import turtlelab.node.storage.Storage;
 
 /**
- * A fake replica without consensus, for testing the upper layers: a single leader that applies commands at once to a real in-memory state. {@link #loseLeader} makes it behave like a node without a leader.
+ * A fake replica without consensus, for testing the upper layers: a single leader that applies
+ * commands at once to a real in-memory state. {@link #loseLeader} makes it behave like a node
+ * without a leader.
  */
 public final class FakeReplica implements Replica {
     public static final MemberId SELF = MemberId.ofHex("8e9e05c52164694d");
@@ -85,44 +87,32 @@ public final class FakeReplica implements Replica {
         transferRefusal = Optional.of(reason);
     }
 
-    /**
- * From now on the outcome of every command is unknown.
- */
+    /** From now on the outcome of every command is unknown. */
     public synchronized void failWithUnknown(Outcome.Reason reason) {
         silence = Optional.of(reason);
     }
 
-    /**
- * From now on another member leads; requests are still served.
- */
+    /** From now on another member leads; requests are still served. */
     public synchronized void follow(MemberId other) {
         leader = other;
     }
 
-    /**
- * From now on this member reports that it is a learner; requests are still served.
- */
+    /** From now on this member reports that it is a learner; requests are still served. */
     public synchronized void becomeLearner() {
         learner = true;
     }
 
-    /**
- * Sets whether a follower responds to heartbeats.
- */
+    /** Sets whether a follower responds to heartbeats. */
     public synchronized void setFollowerActive(MemberId follower, boolean active) {
         progress.put(follower, new RaftStatus.PeerProgress(index, active, false));
     }
 
-    /**
- * Rejects this many membership changes because another is in progress.
- */
+    /** Rejects this many membership changes because another is in progress. */
     public synchronized void refuseChanges(int times) {
         changesUnderWay = times;
     }
 
-    /**
- * From now on no ReadIndex request completes.
- */
+    /** From now on no ReadIndex request completes. */
     public synchronized void holdReads() {
         holdsReads = true;
     }
@@ -217,12 +207,12 @@ public final class FakeReplica implements Replica {
             return CompletableFuture.completedFuture(transferRefusal);
         }
         return CompletableFuture.completedFuture(
-                membership.isVoter(to) ? Optional.empty() : Optional.of(RaftRefusal.BAD_TRANSFEREE));
+                membership.isVoter(to)
+                        ? Optional.empty()
+                        : Optional.of(RaftRefusal.BAD_TRANSFEREE));
     }
 
-    /**
- * Supports hashes; the state is in memory, so there is no file to maintain.
- */
+    /** Supports hashes; the state is in memory, so there is no file to maintain. */
     @Override
     public Maintenance maintenance() {
         return new Maintenance() {
@@ -242,10 +232,13 @@ public final class FakeReplica implements Replica {
             }
 
             @Override
-            public CompletableFuture<Optional<StateHashes>> stateHashes(StateHashes.Request request) {
+            public CompletableFuture<Optional<StateHashes>> stateHashes(
+                    StateHashes.Request request) {
                 var made = hashCheckpoint != null && hashCheckpoint.index() == request.index();
                 return CompletableFuture.completedFuture(
-                        made ? StateHashes.of(hashCheckpoint, request, state.kv()) : Optional.empty());
+                        made
+                                ? StateHashes.of(hashCheckpoint, request, state.kv())
+                                : Optional.empty());
             }
 
             @Override
@@ -293,7 +286,9 @@ public final class FakeReplica implements Replica {
     public synchronized RaftStatus status() {
         return new RaftStatus(
                 SELF,
-                learner ? RaftRole.LEARNER : led && leader.equals(SELF) ? RaftRole.LEADER : RaftRole.FOLLOWER,
+                learner
+                        ? RaftRole.LEARNER
+                        : led && leader.equals(SELF) ? RaftRole.LEADER : RaftRole.FOLLOWER,
                 led ? leader : MemberId.NONE,
                 term,
                 index,

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.consensus.RaftRefusal;
-import turtlelab.node.state.Command;
 import turtlelab.node.state.ApplyResult;
-import turtlelab.node.state.kv.KeyRange;
-import turtlelab.node.state.kv.KvResponse;
-import turtlelab.node.state.kv.KvResult;
-import turtlelab.node.state.kv.Operation;
-import turtlelab.node.state.kv.RangeOptions;
+import turtlelab.node.state.Command;
+import turtlelab.node.state.mvcc.KeyRange;
+import turtlelab.node.state.mvcc.KvResponse;
+import turtlelab.node.state.mvcc.KvResult;
+import turtlelab.node.state.mvcc.Operation;
+import turtlelab.node.state.mvcc.RangeOptions;
 
 /** The fixture must behave like a fresh single node, or tests on it prove nothing. */
 class FakeReplicaTest {
@@ -30,7 +30,9 @@ class FakeReplicaTest {
         var key = Bytes.utf8("a");
         var put = new Operation.Put(key, Bytes.utf8("1"), 0, false, false, false);
         assertThat(replica.execute(new Command.Write(put)).join())
-                .isEqualTo(new Outcome.Applied(new ApplyResult.Kv(new KvResult.Put(null, 2), 2), 4, 2));
+                .isEqualTo(
+                        new Outcome.Applied(
+                                new ApplyResult.Kv(new KvResult.Put(null, 2), 2), 4, 2));
         var read = new Operation.Range(KeyRange.single(key), RangeOptions.ALL);
         assertThat(replica.state().kv().range(read))
                 .isInstanceOfSatisfying(

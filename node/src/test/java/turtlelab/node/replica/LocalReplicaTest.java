@@ -20,20 +20,20 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.base.ClusterId;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.ChangeRefusal;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.FatalHandler;
 import turtlelab.node.consensus.Membership;
 import turtlelab.node.consensus.MembershipChange;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.RaftRefusal;
 import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.consensus.StateMachine;
-import turtlelab.node.replica.wire.CommandCodec;
-import turtlelab.node.replica.wire.ProposalId;
+import turtlelab.node.replica.codec.CommandCodec;
+import turtlelab.node.replica.codec.ProposalId;
+import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.Rejection;
-import turtlelab.node.state.ApplyResult;
-import turtlelab.node.state.kv.Operation;
+import turtlelab.node.state.mvcc.Operation;
 import turtlelab.node.storage.Storage;
 
 class LocalReplicaTest {
@@ -122,9 +122,7 @@ class LocalReplicaTest {
         assertThat(replica.state().kv().revision()).isEqualTo(2);
     }
 
-    /**
- * Consensus retains the rejection callbacks of thousands of forwarded proposals.
- */
+    /** Consensus retains the rejection callbacks of thousands of forwarded proposals. */
     @Test
     void aCompletedProposalIsNotRetainedByItsRejectionCallback() {
         var future = answered();
@@ -263,9 +261,7 @@ class LocalReplicaTest {
         assertThat(replica.state().members().list().getFirst().name()).isEqualTo("one");
     }
 
-    /**
- * A restarted member replays entries that it proposed before the restart.
- */
+    /** A restarted member replays entries that it proposed before the restart. */
     @Test
     void anEntryFromBeforeARestartCompletesNoProposal() throws IOException {
         var _ = replica.execute(put("a"));

@@ -13,9 +13,7 @@ import turtlelab.node.consensus.RaftRefusal;
 import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.consensus.RaftStatus;
 
-/**
- * A fake consensus that records requests, so that the test decides their outcome.
- */
+/** A fake consensus that records requests, so that the test decides their outcome. */
 final class ManualConsensus implements Consensus {
     final List<Proposed> proposals = new ArrayList<>();
     final List<ReadCallback> reads = new ArrayList<>();

@@ -5,9 +5,7 @@ import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
 import turtlelab.node.base.TimeSource;
 
-/**
- * A monotonic and a wall clock that the test advances.
- */
+/** A monotonic and a wall clock that the test advances. */
 public final class ManualNodeTime implements TimeSource {
     private final AtomicLong nanos = new AtomicLong();
 

@@ -14,25 +14,23 @@ import org.junit.jupiter.api.io.TempDir;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.ClusterId;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.FatalHandler;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.consensus.StateMachine.RoleChange;
-import turtlelab.node.replica.wire.CommandCodec;
-import turtlelab.node.replica.wire.ProposalId;
+import turtlelab.node.replica.codec.CommandCodec;
+import turtlelab.node.replica.codec.ProposalId;
+import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.KvHash;
 import turtlelab.node.state.Rejection;
-import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.alarm.Alarm;
 import turtlelab.node.state.alarm.RaisedAlarm;
-import turtlelab.node.state.kv.Operation;
+import turtlelab.node.state.mvcc.Operation;
 import turtlelab.node.storage.Storage;
 
-/**
- * Tests the quota and the maintenance of a member's state file, with manual consensus.
- */
+/** Tests the quota and the maintenance of a member's state file, with manual consensus. */
 class ReplicaMaintenanceTest {
     private static final MemberId SELF = new MemberId(1);
     private static final int WRITES = 20_000;
@@ -121,9 +119,7 @@ class ReplicaMaintenanceTest {
         assertThat(replica.state().kv().revision()).isEqualTo(1 + WRITES);
     }
 
-    /**
- * The entry will be replayed from the log, so its partial effects must not be on disk.
- */
+    /** The entry will be replayed from the log, so its partial effects must not be on disk. */
     @Test
     void whatWasLeftHalfAppliedIsNotWritten() throws IOException {
         open(-1);

@@ -2,9 +2,7 @@ package turtlelab.node.replica;
 
 import turtlelab.node.consensus.FatalHandler;
 
-/**
- * A fatal handler that throws, for tests in which nothing may fail.
- */
+/** A fatal handler that throws, for tests in which nothing may fail. */
 public final class ThrowingHandler implements FatalHandler {
     @Override
     public void failed(String what, Throwable cause) {

@@ -10,10 +10,9 @@ import turtlelab.node.consensus.RaftRefusal;
 import turtlelab.node.consensus.RaftStatus;
 import turtlelab.node.consensus.engine.EngineEvent;
 
-/**
- * A consensus facade that passes each call to the engine after a short delay.
- */
-record DeferredConsensus(Consumer<EngineEvent> inbox, Supplier<RaftStatus> look) implements Consensus {
+/** A consensus facade that passes each call to the engine after a short delay. */
+record DeferredConsensus(Consumer<EngineEvent> inbox, Supplier<RaftStatus> look)
+        implements Consensus {
     @Override
     public void propose(Bytes command, Consumer<RaftRefusal> refused) {
         inbox.accept(new EngineEvent.Propose(command, refused));

@@ -8,13 +8,15 @@ import turtlelab.node.consensus.StateMachine;
 import turtlelab.node.consensus.StateMachine.AppliedState;
 import turtlelab.node.consensus.engine.ApplyWorker;
 import turtlelab.node.consensus.engine.EngineEvent;
-import turtlelab.node.consensus.log.WalRules;
 import turtlelab.node.consensus.raft.RaftRules;
-import turtlelab.node.sim.state.SimulatedState;
+import turtlelab.node.consensus.wal.WalRules;
 import turtlelab.node.sim.state.RegisterSnapshot;
+import turtlelab.node.sim.state.SimulatedState;
 
 /**
- * The rules, applier and state disk of the nodes: correct, or with one bug that the simulator must detect.
+ * The rules, applier and state disk of the nodes: correct, or with one bug that the simulator must
+ * detect.
+ *
  * @param raft by node number
  * @param startsEmptied a node whose disk was wiped restarts as if it were new
  */
@@ -62,16 +64,12 @@ public record NodeBugs(
         return new NodeBugs(raft, wal, stateDisk, applying, true);
     }
 
-    /**
- * A stand-in for the apply thread.
- */
+    /** A stand-in for the apply thread. */
     public interface ApplyStep {
         void run(List<ApplyWorker.Task> tasks, Consumer<EngineEvent> done);
     }
 
-    /**
- * Creates the applier of one run.
- */
+    /** Creates the applier of one run. */
     public interface ApplyStepFactory {
         ApplyStep of(StateMachine machine, AppliedState start);
     }

@@ -20,25 +20,25 @@ import turtlelab.node.consensus.StateMachine.AppliedState;
 import turtlelab.node.consensus.StateMachine.RoleChange;
 import turtlelab.node.consensus.engine.ApplyWorker;
 import turtlelab.node.consensus.engine.EngineConfig;
+import turtlelab.node.consensus.engine.EngineEvent;
 import turtlelab.node.consensus.engine.EngineLoop;
 import turtlelab.node.consensus.engine.EnginePorts;
-import turtlelab.node.consensus.engine.EngineEvent;
+import turtlelab.node.consensus.engine.LogReplay;
 import turtlelab.node.consensus.engine.LogWorker;
 import turtlelab.node.consensus.engine.RaftRecovery;
-import turtlelab.node.consensus.engine.LogReplay;
-import turtlelab.node.consensus.engine.SnapshotWorker;
 import turtlelab.node.consensus.engine.RaftTransport;
-import turtlelab.node.consensus.log.LogStore;
-import turtlelab.node.consensus.log.Wal;
+import turtlelab.node.consensus.engine.SnapshotWorker;
 import turtlelab.node.consensus.raft.RaftConfig;
-import turtlelab.node.sim.check.RaftInvariants;
+import turtlelab.node.consensus.wal.LogStore;
+import turtlelab.node.consensus.wal.Wal;
+import turtlelab.node.sim.check.CheckedLogStore;
 import turtlelab.node.sim.check.FaultCoverage.Fact;
 import turtlelab.node.sim.check.IdleTickCheck;
-import turtlelab.node.sim.check.VirtualScheduler;
 import turtlelab.node.sim.check.InvariantViolation;
 import turtlelab.node.sim.check.InvariantViolation.Invariant;
-import turtlelab.node.sim.check.CheckedLogStore;
+import turtlelab.node.sim.check.RaftInvariants;
 import turtlelab.node.sim.check.SimulationWorld;
+import turtlelab.node.sim.check.VirtualScheduler;
 import turtlelab.node.sim.disk.SimulatedDisk;
 import turtlelab.node.sim.state.SimulatedState;
 
@@ -46,9 +46,7 @@ import turtlelab.node.sim.state.SimulatedState;
 final class NodeRun implements SimulatedState.Listener, FatalHandler, RaftTransport {
     private static final int SEGMENT = 2 << 10;
 
-    /**
- * Small, so that a start has to replay most entries from disk.
- */
+    /** Small, so that a start has to replay most entries from disk. */
     private static final int NEWEST = 80;
 
     private static final long TICK = 10 * VirtualScheduler.MILLI;
@@ -80,7 +78,11 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, RaftTransp
 
     private record Waiting(long index, LongConsumer callback) {}
 
-    NodeRun(Context context, SimulatedDisk disk, CheckedLogStore.LogModel logModel, NodeBackend nodeBackend)
+    NodeRun(
+            Context context,
+            SimulatedDisk disk,
+            CheckedLogStore.LogModel logModel,
+            NodeBackend nodeBackend)
             throws IOException {
         this.context = context;
         this.node = context.node();
@@ -111,7 +113,9 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, RaftTransp
         var ports = ports(snapshots);
         var recovered = LogReplay.into(state.recovered(), store, applyStep::run);
         engine = newEngine(config, ports, random.split(), recovered);
-        instance.connect(new DeferredConsensus(event -> later(workTime(), () -> handle(event)), engine::status));
+        instance.connect(
+                new DeferredConsensus(
+                        event -> later(workTime(), () -> handle(event)), engine::status));
     }
 
     private EnginePorts ports(SimulatedWorker<SnapshotWorker.Task> snapshots) {
@@ -227,9 +231,10 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, RaftTransp
     }
 
     /**
- * Rejects waiting requests, finishes accepted work, and closes.
- * @param awaitApply whether to wait for the apply thread
- */
+     * Rejects waiting requests, finishes accepted work, and closes.
+     *
+     * @param awaitApply whether to wait for the apply thread
+     */
     void stop(boolean awaitApply) throws IOException {
         engine.stop();
         new LogWorker(store).run(log.shutdownNow(), _ -> {});
@@ -243,9 +248,7 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, RaftTransp
         store.close();
     }
 
-    /**
- * Interrupts the log thread's work at a random step, like a power loss.
- */
+    /** Interrupts the log thread's work at a random step, like a power loss. */
     void leaveHalfDone(SimulatedDisk disk, SplittableRandom random) {
         var steps = new int[] {random.nextInt(4)};
         disk.setFaults(
@@ -262,9 +265,7 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, RaftTransp
         }
     }
 
-    /**
- * Thrown to abort this run at the moment of a power loss.
- */
+    /** Thrown to abort this run at the moment of a power loss. */
     private static final class PowerLossException extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
@@ -278,9 +279,7 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, RaftTransp
         }
     }
 
-    /**
- * A state operation may crash the process or hit a disk failure.
- */
+    /** A state operation may crash the process or hit a disk failure. */
     private void unlessCrashed(Runnable action) {
         try {
             action.run();
@@ -380,7 +379,8 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, RaftTransp
         if (node.crashedInState()) {
             return;
         }
-        throw new InvariantViolation(Invariant.NODE_STOPPED, "n%d: %s: %s", node.number(), what, cause);
+        throw new InvariantViolation(
+                Invariant.NODE_STOPPED, "n%d: %s: %s", node.number(), what, cause);
     }
 
     @Override
@@ -388,9 +388,7 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, RaftTransp
         node.removed();
     }
 
-    /**
- * Counts successful leadership transfers.
- */
+    /** Counts successful leadership transfers. */
     private final class CountedTransfer implements TransferCallback {
         @Override
         public void transferred() {

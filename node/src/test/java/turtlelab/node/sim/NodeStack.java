@@ -4,13 +4,9 @@ import java.util.SplittableRandom;
 import turtlelab.node.sim.check.SimulationWorld;
 import turtlelab.node.sim.state.RegisterBackend;
 
-/**
- * A factory for the backends and clients of a simulation.
- */
+/** A factory for the backends and clients of a simulation. */
 public interface NodeStack {
-    /**
- * Simple registers, which are fast and exercise the Raft core.
- */
+    /** Simple registers, which are fast and exercise the Raft core. */
     static NodeStack core(NodeBugs bugs) {
         return new NodeStack() {
             @Override
@@ -19,7 +15,8 @@ public interface NodeStack {
             }
 
             @Override
-            public SimulatedWorkload clients(SimulatedCluster cluster, SimulationWorld world, SplittableRandom random) {
+            public SimulatedWorkload clients(
+                    SimulatedCluster cluster, SimulationWorld world, SplittableRandom random) {
                 return new RegisterClients(cluster, world, random);
             }
         };
@@ -27,12 +24,11 @@ public interface NodeStack {
 
     NodeBackend backend(SimulationWorld world, SplittableRandom random);
 
-    /**
- * The snapshot chunk size; small enough that a snapshot needs several.
- */
+    /** The snapshot chunk size; small enough that a snapshot needs several. */
     default int chunkBytes() {
         return 48;
     }
 
-    SimulatedWorkload clients(SimulatedCluster cluster, SimulationWorld world, SplittableRandom random);
+    SimulatedWorkload clients(
+            SimulatedCluster cluster, SimulationWorld world, SplittableRandom random);
 }

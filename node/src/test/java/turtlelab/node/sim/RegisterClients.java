@@ -13,7 +13,9 @@ import turtlelab.node.sim.check.SimulationWorld;
 import turtlelab.node.sim.state.SimulatedState;
 
 /**
- * Clients that write unique values and read linearizably, at any node. Every response carries a log index, so linearizability is checked by comparing numbers: no response may have a lower index than one that completed before its request.
+ * Clients that write unique values and read linearizably, at any node. Every response carries a log
+ * index, so linearizability is checked by comparing numbers: no response may have a lower index
+ * than one that completed before its request.
  */
 final class RegisterClients extends SimulatedWorkload {
     private static final int KEYS = 6;
@@ -32,9 +34,7 @@ final class RegisterClients extends SimulatedWorkload {
         return acknowledged;
     }
 
-    /**
- * A node has applied a value; completes the write that waits for it there.
- */
+    /** A node has applied a value; completes the write that waits for it there. */
     @Override
     void written(SimulatedNode node, long value, long index) {
         var write = writes.get(value);
@@ -97,9 +97,7 @@ final class RegisterClients extends SimulatedWorkload {
         request.then.run();
     }
 
-    /**
- * A rejected write is in no log; applying it would be a violation.
- */
+    /** A rejected write is in no log; applying it would be a violation. */
     private void rejected(long value, RaftRefusal refusal) {
         cluster.refused(value);
         var write = writes.remove(value);
@@ -117,9 +115,7 @@ final class RegisterClients extends SimulatedWorkload {
         }
     }
 
-    /**
- * A request to a node, and the highest index in any earlier response.
- */
+    /** A request to a node, and the highest index in any earlier response. */
     private abstract static class Request {
         final SimulatedNode node;
         final int run;

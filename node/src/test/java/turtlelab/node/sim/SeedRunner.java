@@ -7,32 +7,29 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.node.sim.check.InvariantViolation;
 import turtlelab.node.sim.check.SimulationWorld;
 
-/**
- * A runner of simulation seeds that can also print a seed's trace.
- */
+/** A runner of simulation seeds that can also print a seed's trace. */
 public final class SeedRunner {
     private SeedRunner() {}
 
-    /**
- * The seed alone determines the plan and all randomness.
- */
+    /** The seed alone determines the plan and all randomness. */
     public static Result run(long seed, NodeBugs bugs, boolean verbose) {
         var random = new SplittableRandom(seed);
         return run(SimulationPlan.of(random), random, bugs, verbose);
     }
 
-    /**
- * Runs a plan, continuing with the generator that drew it.
- */
-    public static Result run(SimulationPlan plan, SplittableRandom random, NodeBugs bugs, boolean verbose) {
+    /** Runs a plan, continuing with the generator that drew it. */
+    public static Result run(
+            SimulationPlan plan, SplittableRandom random, NodeBugs bugs, boolean verbose) {
         return run(plan, NodeStack.core(bugs), bugs, random, verbose);
     }
 
-    /**
- * The same with another node stack.
- */
+    /** The same with another node stack. */
     public static Result run(
-            SimulationPlan plan, NodeStack stack, NodeBugs bugs, SplittableRandom random, boolean verbose) {
+            SimulationPlan plan,
+            NodeStack stack,
+            NodeBugs bugs,
+            SplittableRandom random,
+            boolean verbose) {
         var simulation = new Simulation(plan, stack, bugs, random, verbose);
         InvariantViolation violation = null;
         try {
@@ -43,9 +40,7 @@ public final class SeedRunner {
         return new Result(simulation.world(), simulation.describe(), violation);
     }
 
-    /**
- * Replays a seed and returns the events that led to its end.
- */
+    /** Replays a seed and returns the events that led to its end. */
     public static String report(long seed) {
         var result = run(seed, NodeBugs.NONE, true);
         var lines = new ArrayList<>(result.world().trace().lines());
@@ -58,7 +53,8 @@ public final class SeedRunner {
     }
 
     /** How a run ended. */
-    public record Result(SimulationWorld world, List<String> nodes, @Nullable InvariantViolation violation) {
+    public record Result(
+            SimulationWorld world, List<String> nodes, @Nullable InvariantViolation violation) {
         long hash() {
             return world.trace().hash();
         }

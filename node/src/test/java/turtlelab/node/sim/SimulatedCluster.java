@@ -28,7 +28,8 @@ public final class SimulatedCluster {
     private final SimulatedWorkload clients;
     private final NodeStack stack;
 
-    public SimulatedCluster(SimulationWorld world, SplittableRandom random, NodeStack stack, NodeBugs bugs) {
+    public SimulatedCluster(
+            SimulationWorld world, SplittableRandom random, NodeStack stack, NodeBugs bugs) {
         this.stack = stack;
         this.limits = limits(random);
         this.stateSlowness = random.nextInt(4) == 0 ? random.nextInt(20, 300) : 1;
@@ -53,11 +54,10 @@ public final class SimulatedCluster {
                 usual.waitingReads());
     }
 
-    /**
- * Bootstraps the initial voters: each log begins with the same changes.
- */
+    /** Bootstraps the initial voters: each log begins with the same changes. */
     public void bootstrap(int initialMembers) {
-        var peers = IntStream.rangeClosed(1, initialMembers).mapToObj(RegisterSnapshot::voter).toList();
+        var peers =
+                IntStream.rangeClosed(1, initialMembers).mapToObj(RegisterSnapshot::voter).toList();
         for (int number = 1; number <= initialMembers; number++) {
             var node = newNode(number);
             node.bootstrap(peers);
@@ -65,9 +65,7 @@ public final class SimulatedCluster {
         }
     }
 
-    /**
- * Adds an empty node that has only its id.
- */
+    /** Adds an empty node that has only its id. */
     void addEmptyNode(int number) {
         newNode(number).start();
     }
@@ -81,9 +79,7 @@ public final class SimulatedCluster {
         return stack.chunkBytes();
     }
 
-    /**
- * In some clusters every entry is slow to apply, like a large range delete.
- */
+    /** In some clusters every entry is slow to apply, like a large range delete. */
     int stateSlowness() {
         return stateSlowness;
     }
@@ -113,9 +109,7 @@ public final class SimulatedCluster {
         return nodes.size();
     }
 
-    /**
- * The nodes that are up.
- */
+    /** The nodes that are up. */
     public List<SimulatedNode> running() {
         return nodes.stream().filter(SimulatedNode::up).toList();
     }
@@ -134,8 +128,8 @@ public final class SimulatedCluster {
     }
 
     /**
- * Whether every member that still has its disk is up and has persisted the newest membership.
- */
+     * Whether every member that still has its disk is up and has persisted the newest membership.
+     */
     boolean lastChangeIsKnown() {
         var membership = world.model().membership();
         return nodes.stream()
@@ -156,7 +150,8 @@ public final class SimulatedCluster {
     void refused(long value) {
         refused.add(value);
         if (written.contains(value)) {
-            throw new InvariantViolation(Invariant.APPLY_IN_ORDER, "value %d is refused, but written", value);
+            throw new InvariantViolation(
+                    Invariant.APPLY_IN_ORDER, "value %d is refused, but written", value);
         }
     }
 

@@ -5,12 +5,10 @@ import java.util.List;
 import java.util.SplittableRandom;
 import turtlelab.node.sim.SimulatedNetwork.LinkQuality;
 import turtlelab.node.sim.check.FaultCoverage.Fact;
-import turtlelab.node.sim.check.VirtualScheduler;
 import turtlelab.node.sim.check.SimulationWorld;
+import turtlelab.node.sim.check.VirtualScheduler;
 
-/**
- * A random fault injector. It does anything except destroy data that a quorum has persisted.
- */
+/** A random fault injector. It does anything except destroy data that a quorum has persisted. */
 final class SimulatedFaults {
     private static final long MAX_BUSY = 500 * VirtualScheduler.MILLI;
 
@@ -20,7 +18,11 @@ final class SimulatedFaults {
     private final SimulationPlan plan;
     private boolean raging = true;
 
-    SimulatedFaults(SimulatedCluster cluster, SimulationWorld world, SplittableRandom random, SimulationPlan plan) {
+    SimulatedFaults(
+            SimulatedCluster cluster,
+            SimulationWorld world,
+            SplittableRandom random,
+            SimulationPlan plan) {
         this.cluster = cluster;
         this.world = world;
         this.random = random;
@@ -32,9 +34,7 @@ final class SimulatedFaults {
         next();
     }
 
-    /**
- * Heals every healable fault at once.
- */
+    /** Heals every healable fault at once. */
     void healAll() {
         raging = false;
         cluster.network().heal();
@@ -116,22 +116,19 @@ final class SimulatedFaults {
         world.scheduler().after(soon(plan.longestDown()), node::startIfDown);
     }
 
-    /**
- * Crashes a node whose entries have reached other disks but not its own.
- */
+    /** Crashes a node whose entries have reached other disks but not its own. */
     private void crashBusyDisk(SimulatedNode node) {
         slowDisk(node);
         world.scheduler().after(soon(MAX_BUSY), () -> crash(node));
     }
 
-    /**
- * Restarts a node before its clients and peers notice.
- */
+    /** Restarts a node before its clients and peers notice. */
     private void restartQuickly(SimulatedNode node) {
         if (node.up()) {
             node.crash(random.nextBoolean(), random);
             world.coverage().count(Fact.QUICK_RESTARTS);
-            world.scheduler().after(random.nextLong(3 * VirtualScheduler.MILLI) + 1, node::startIfDown);
+            world.scheduler()
+                    .after(random.nextLong(3 * VirtualScheduler.MILLI) + 1, node::startIfDown);
         }
     }
 
@@ -167,9 +164,7 @@ final class SimulatedFaults {
         }
     }
 
-    /**
- * Two random halves; with a bridge, one node still reaches both.
- */
+    /** Two random halves; with a bridge, one node still reaches both. */
     private void halves(List<SimulatedNode> nodes, boolean bridge) {
         var left = new boolean[nodes.size()];
         for (int i = 0; i < left.length; i++) {
@@ -185,9 +180,7 @@ final class SimulatedFaults {
         }
     }
 
-    /**
- * Each node reaches only its neighbours.
- */
+    /** Each node reaches only its neighbours. */
     private void ring(List<SimulatedNode> nodes) {
         var count = nodes.size();
         for (int i = 0; i < count; i++) {
@@ -206,9 +199,7 @@ final class SimulatedFaults {
         }
     }
 
-    /**
- * A node cannot receive from, or send to, one or all of the others.
- */
+    /** A node cannot receive from, or send to, one or all of the others. */
     private void cutOneWay() {
         var node = random.nextBoolean() ? any() : cluster.leaderOr(any());
         var deaf = random.nextBoolean();
@@ -258,9 +249,7 @@ final class SimulatedFaults {
         world.scheduler().after(soon(plan.longestPause()), () -> node.setDiskSlowness(1));
     }
 
-    /**
- * Delays the apply of committed entries.
- */
+    /** Delays the apply of committed entries. */
     private void slowState(SimulatedNode node) {
         node.setStateSlowness(random.nextInt(1, 500));
         world.coverage().count(Fact.SLOW_STATES);

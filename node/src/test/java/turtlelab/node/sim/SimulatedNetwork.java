@@ -7,12 +7,13 @@ import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.sim.check.FaultCoverage;
 import turtlelab.node.sim.check.FaultCoverage.Fact;
-import turtlelab.node.sim.check.VirtualScheduler;
 import turtlelab.node.sim.check.SimulationTrace;
 import turtlelab.node.sim.check.SimulationWorld;
+import turtlelab.node.sim.check.VirtualScheduler;
 
 /**
- * A network that delays, duplicates, reorders and drops messages. Nodes are identified by small numbers, which are also their member ids.
+ * A network that delays, duplicates, reorders and drops messages. Nodes are identified by small
+ * numbers, which are also their member ids.
  */
 final class SimulatedNetwork {
     static final int MAX_NODES = 32;
@@ -28,7 +29,8 @@ final class SimulatedNetwork {
     private LinkQuality quality = LinkQuality.HEALTHY;
     private long fixedDelay;
 
-    SimulatedNetwork(SimulationWorld world, SplittableRandom random, Consumer<RaftMessage> delivery) {
+    SimulatedNetwork(
+            SimulationWorld world, SplittableRandom random, Consumer<RaftMessage> delivery) {
         this.scheduler = world.scheduler();
         this.trace = world.trace();
         this.faultCoverage = world.coverage();
@@ -99,9 +101,7 @@ final class SimulatedNetwork {
         scheduler.after(arrival - scheduler.nanos(), () -> arrive(from, to, message));
     }
 
-    /**
- * A message is dropped if the link is cut on arrival, even if it was sent earlier.
- */
+    /** A message is dropped if the link is cut on arrival, even if it was sent earlier. */
     private void arrive(int from, int to, RaftMessage message) {
         if (cut[from][to]) {
             faultCoverage.count(Fact.MESSAGES_LOST);
@@ -121,11 +121,12 @@ final class SimulatedNetwork {
     }
 
     /**
- * The quality of all links.
- * @param loss per cent
- * @param duplicated per cent
- * @param slowest milliseconds that one in a thousand messages may take
- */
+     * The quality of all links.
+     *
+     * @param loss per cent
+     * @param duplicated per cent
+     * @param slowest milliseconds that one in a thousand messages may take
+     */
     record LinkQuality(int loss, int duplicated, int slowness, int slowest) {
         static final LinkQuality HEALTHY = new LinkQuality(0, 0, 1, 400);
     }

@@ -11,17 +11,17 @@ import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.Consensus.ReadCallback;
 import turtlelab.node.consensus.Membership;
 import turtlelab.node.consensus.MembershipChange;
-import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.Peer;
+import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.RaftRefusal;
 import turtlelab.node.consensus.engine.RaftBootstrap;
-import turtlelab.node.consensus.log.WalCorruptedException;
+import turtlelab.node.consensus.wal.WalCorruptedException;
+import turtlelab.node.sim.check.CheckedLogStore;
 import turtlelab.node.sim.check.FaultCoverage.Fact;
-import turtlelab.node.sim.check.VirtualScheduler;
 import turtlelab.node.sim.check.InvariantViolation;
 import turtlelab.node.sim.check.InvariantViolation.Invariant;
-import turtlelab.node.sim.check.CheckedLogStore;
 import turtlelab.node.sim.check.SimulationWorld;
+import turtlelab.node.sim.check.VirtualScheduler;
 import turtlelab.node.sim.disk.DiskFaultHook;
 import turtlelab.node.sim.disk.SimulatedDisk;
 import turtlelab.node.sim.state.RegisterSnapshot;
@@ -77,9 +77,7 @@ public final class SimulatedNode {
         return RegisterSnapshot.id(number);
     }
 
-    /**
- * The number of the current run, which tells it from runs before a crash.
- */
+    /** The number of the current run, which tells it from runs before a crash. */
     public int run() {
         return runs;
     }
@@ -104,16 +102,12 @@ public final class SimulatedNode {
         return run == null ? 0 : run.applied();
     }
 
-    /**
- * Whether the membership is on disk, and so survives a crash.
- */
+    /** Whether the membership is on disk, and so survives a crash. */
     boolean hasPersisted(Membership membership) {
         return run != null && backend.remembered().equals(membership);
     }
 
-    /**
- * Writes the log of an initial member.
- */
+    /** Writes the log of an initial member. */
     void bootstrap(Collection<Peer> initialMembers) {
         var entries = RaftBootstrap.entries(initialMembers);
         try (var wal = NodeRun.openWal(disk, bugs)) {
@@ -171,9 +165,7 @@ public final class SimulatedNode {
         }
     }
 
-    /**
- * Stops the node gracefully.
- */
+    /** Stops the node gracefully. */
     void stop(boolean awaitApply) {
         var stopping = run;
         if (stopping == null) {
@@ -197,27 +189,21 @@ public final class SimulatedNode {
         backend.killed();
     }
 
-    /**
- * Schedules a fault in the state file.
- */
+    /** Schedules a fault in the state file. */
     void injectFileFault() {
         if (run != null) {
             backend.injectFileFault(random);
         }
     }
 
-    /**
- * Handles a crash that happened during a state operation.
- */
+    /** Handles a crash that happened during a state operation. */
     void handleStateCrash() {
         if (backend.crashed()) {
             crashedInState();
         }
     }
 
-    /**
- * Whether a fault in the state file explains the exit; if so, handles it.
- */
+    /** Whether a fault in the state file explains the exit; if so, handles it. */
     boolean crashedInState() {
         if (!backend.diskFailed()) {
             return false;
@@ -236,9 +222,7 @@ public final class SimulatedNode {
         powerGoes = false;
     }
 
-    /**
- * Wipes the disk or flips one bit; false if the node survives.
- */
+    /** Wipes the disk or flips one bit; false if the node survives. */
     boolean loseDisk(SplittableRandom how) {
         if (run == null) {
             return false;
@@ -268,7 +252,8 @@ public final class SimulatedNode {
     private void refusedToStart(WalCorruptedException refusal) {
         end();
         if (lifecycle != Lifecycle.DISK_LOST) {
-            throw new InvariantViolation(Invariant.NODE_STOPPED, "n%d: %s", number, refusal.getMessage());
+            throw new InvariantViolation(
+                    Invariant.NODE_STOPPED, "n%d: %s", number, refusal.getMessage());
         }
         world.coverage().count(Fact.ROTTEN_LOGS_REFUSED);
     }
@@ -276,7 +261,8 @@ public final class SimulatedNode {
     /** The node learnt that it was removed. */
     void removed() {
         if (world.model().membership().contains(id())) {
-            throw new InvariantViolation(Invariant.MEMBERSHIP, "n%d stops as if it were removed", number);
+            throw new InvariantViolation(
+                    Invariant.MEMBERSHIP, "n%d stops as if it were removed", number);
         }
         world.coverage().count(Fact.NODES_REMOVED);
         world.trace().event("n%d was removed and stops", number);
@@ -344,16 +330,12 @@ public final class SimulatedNode {
         world.scheduler().after(random.nextLong(2000 * VirtualScheduler.MILLI), this::startIfDown);
     }
 
-    /**
- * Runs an action on the backend, unless the node is down.
- */
+    /** Runs an action on the backend, unless the node is down. */
     public void withBackend(Consumer<NodeBackend.Instance> action) {
         later(0, withBackend -> action.accept(withBackend.instance()));
     }
 
-    /**
- * Schedules a fault for shortly after another member forwards a write to this node.
- */
+    /** Schedules a fault for shortly after another member forwards a write to this node. */
     void onForwardedWrite(Runnable what) {
         fault = what;
     }
@@ -389,9 +371,7 @@ public final class SimulatedNode {
         }
     }
 
-    /**
- * Schedules an action. It is dropped if this run ends first, and deferred by a pause.
- */
+    /** Schedules an action. It is dropped if this run ends first, and deferred by a pause. */
     void later(long nanos, Consumer<NodeRun> action) {
         var then = runs;
         Runnable guarded =
@@ -408,9 +388,7 @@ public final class SimulatedNode {
         }
     }
 
-    /**
- * A human-readable status.
- */
+    /** A human-readable status. */
     String describe() {
         var withBackend = run;
         var doing = withBackend == null ? lifecycle.name() + " and down" : withBackend.describe();

@@ -8,12 +8,14 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.consensus.Membership;
 import turtlelab.node.consensus.MembershipChange;
 import turtlelab.node.sim.check.FaultCoverage.Fact;
-import turtlelab.node.sim.check.VirtualScheduler;
 import turtlelab.node.sim.check.SimulationWorld;
+import turtlelab.node.sim.check.VirtualScheduler;
 import turtlelab.node.sim.state.RegisterSnapshot;
 
 /**
- * An operator that changes the membership, one task at a time, and retries each step until it takes effect. Disks are lost only in a task that replaces the member, so a quorum of voters always keeps its data.
+ * An operator that changes the membership, one task at a time, and retries each step until it takes
+ * effect. Disks are lost only in a task that replaces the member, so a quorum of voters always
+ * keeps its data.
  */
 final class SimulatedOperator {
     private static final long TIMEOUT = 400 * VirtualScheduler.MILLI;
@@ -27,7 +29,11 @@ final class SimulatedOperator {
     private boolean resting;
     private long timeout = TIMEOUT;
 
-    SimulatedOperator(SimulatedCluster cluster, SimulationWorld world, SplittableRandom random, long leisure) {
+    SimulatedOperator(
+            SimulatedCluster cluster,
+            SimulationWorld world,
+            SplittableRandom random,
+            long leisure) {
         this.cluster = cluster;
         this.world = world;
         this.random = random;
@@ -38,9 +44,7 @@ final class SimulatedOperator {
         world.scheduler().after(random.nextLong(leisure) + 1, this::work);
     }
 
-    /**
- * Finishes the current task and starts no other.
- */
+    /** Finishes the current task and starts no other. */
     void stop() {
         resting = true;
     }
@@ -113,8 +117,10 @@ final class SimulatedOperator {
     }
 
     /**
- * A member loses all or part of its disk and is replaced. Only once all others have applied the last change: until then the previous voters may still be needed, and a removed one has stopped. (As in etcd, changes take effect when applied.)
- */
+     * A member loses all or part of its disk and is replaced. Only once all others have applied the
+     * last change: until then the previous voters may still be needed, and a removed one has
+     * stopped. (As in etcd, changes take effect when applied.)
+     */
     private void replace(int victim) {
         if (victim == 0 || !cluster.lastChangeIsKnown() || !cluster.node(victim).loseDisk(random)) {
             return;

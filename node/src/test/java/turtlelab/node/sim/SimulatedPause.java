@@ -3,9 +3,7 @@ package turtlelab.node.sim;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A process pause: actions are queued until the process resumes.
- */
+/** A process pause: actions are queued until the process resumes. */
 final class SimulatedPause {
     private final List<Runnable> waiting = new ArrayList<>();
     private boolean on;
@@ -14,9 +12,7 @@ final class SimulatedPause {
         return on;
     }
 
-    /**
- * False if already paused.
- */
+    /** False if already paused. */
     boolean begin() {
         var begun = !on;
         on = true;
@@ -30,9 +26,7 @@ final class SimulatedPause {
         actions.forEach(this::runOrDefer);
     }
 
-    /**
- * Drops the queue when the process exits.
- */
+    /** Drops the queue when the process exits. */
     void forget() {
         on = false;
         waiting.clear();

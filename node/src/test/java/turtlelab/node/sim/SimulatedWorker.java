@@ -5,9 +5,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/**
- * A simulated thread that takes all queued tasks and completes them together after a delay.
- */
+/** A simulated thread that takes all queued tasks and completes them together after a delay. */
 public final class SimulatedWorker<T> {
     private final Consumer<Runnable> later;
     private final Consumer<List<T>> work;
@@ -15,9 +13,8 @@ public final class SimulatedWorker<T> {
     private List<T> inProgress = List.of();
 
     /**
- * 
- * @param delayer runs an action after the duration of a batch, if the node is still up
- */
+     * @param delayer runs an action after the duration of a batch, if the node is still up
+     */
     SimulatedWorker(Delayer delayer, LongSupplier nanos, Consumer<List<T>> work) {
         this.later = action -> delayer.after(nanos.getAsLong(), action);
         this.work = work;
@@ -30,16 +27,12 @@ public final class SimulatedWorker<T> {
         }
     }
 
-    /**
- * The tasks that a power loss would leave half done.
- */
+    /** The tasks that a power loss would leave half done. */
     List<T> inProgress() {
         return inProgress;
     }
 
-    /**
- * Stops the worker and returns its unfinished tasks.
- */
+    /** Stops the worker and returns its unfinished tasks. */
     List<T> shutdownNow() {
         var left = new ArrayList<>(inProgress);
         left.addAll(waiting);
@@ -63,9 +56,7 @@ public final class SimulatedWorker<T> {
         }
     }
 
-    /**
- * A node's scheduler of delayed actions.
- */
+    /** A node's scheduler of delayed actions. */
     public interface Delayer {
         void after(long nanos, Runnable action);
     }

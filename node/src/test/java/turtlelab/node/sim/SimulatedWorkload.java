@@ -2,16 +2,12 @@ package turtlelab.node.sim;
 
 import java.util.List;
 import java.util.SplittableRandom;
-import turtlelab.node.sim.check.VirtualScheduler;
 import turtlelab.node.sim.check.SimulationWorld;
+import turtlelab.node.sim.check.VirtualScheduler;
 
-/**
- * A group of clients that send requests one after another and check the responses.
- */
+/** A group of clients that send requests one after another and check the responses. */
 public abstract class SimulatedWorkload {
-    /**
- * How long a client waits for a response.
- */
+    /** How long a client waits for a response. */
     protected static final long TIMEOUT = 1_500 * VirtualScheduler.MILLI;
 
     private static final int COUNT = 5;
@@ -23,7 +19,8 @@ public abstract class SimulatedWorkload {
     private long responses;
     private boolean busy = true;
 
-    protected SimulatedWorkload(SimulatedCluster cluster, SimulationWorld world, SplittableRandom random) {
+    protected SimulatedWorkload(
+            SimulatedCluster cluster, SimulationWorld world, SplittableRandom random) {
         this.cluster = cluster;
         this.world = world;
         this.random = random;
@@ -35,9 +32,7 @@ public abstract class SimulatedWorkload {
         }
     }
 
-    /**
- * Sends no new requests; those in flight continue.
- */
+    /** Sends no new requests; those in flight continue. */
     final void stop() {
         busy = false;
     }
@@ -54,9 +49,7 @@ public abstract class SimulatedWorkload {
         }
     }
 
-    /**
- * Sends a request to one of these nodes, then calls {@link #scheduleNext}.
- */
+    /** Sends a request to one of these nodes, then calls {@link #scheduleNext}. */
     protected abstract void sendRequest(List<SimulatedNode> nodes);
 
     protected final void scheduleNext() {
@@ -65,30 +58,22 @@ public abstract class SimulatedWorkload {
         }
     }
 
-    /**
- * Sends a write to a node and calls back on response or timeout.
- */
+    /** Sends a write to a node and calls back on response or timeout. */
     protected abstract void write(SimulatedNode node, Runnable then);
 
-    /**
- * The same for a read.
- */
+    /** The same for a read. */
     protected abstract void read(SimulatedNode node, Runnable then);
 
     /** A node has applied a value of the core's registers. */
     void written(SimulatedNode node, long value, long index) {}
 
-    /**
- * Records a response that reflects the state at an index.
- */
+    /** Records a response that reflects the state at an index. */
     protected final void recordResponse(long index) {
         newest = Math.max(newest, index);
         responses++;
     }
 
-    /**
- * The highest index in any response.
- */
+    /** The highest index in any response. */
     protected final long newest() {
         return newest;
     }

@@ -5,16 +5,17 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import turtlelab.node.sim.SimulationPlan.ResidualFault;
-import turtlelab.node.sim.check.FaultCoverage;
 import turtlelab.node.sim.check.ClusterModel;
-import turtlelab.node.sim.check.VirtualScheduler;
-import turtlelab.node.sim.check.SimulationTrace;
+import turtlelab.node.sim.check.FaultCoverage;
 import turtlelab.node.sim.check.InvariantViolation;
 import turtlelab.node.sim.check.InvariantViolation.Invariant;
+import turtlelab.node.sim.check.SimulationTrace;
 import turtlelab.node.sim.check.SimulationWorld;
+import turtlelab.node.sim.check.VirtualScheduler;
 
 /**
- * One seed's run: a safety phase with arbitrary faults, then a liveness phase in which a healed quorum must recover within a bounded time.
+ * One seed's run: a safety phase with arbitrary faults, then a liveness phase in which a healed
+ * quorum must recover within a bounded time.
  */
 final class Simulation {
     private static final long MILLI = VirtualScheduler.MILLI;
@@ -28,21 +29,30 @@ final class Simulation {
     private final SimulatedFaults faults;
     private final SimulatedOperator operator;
 
-    Simulation(SimulationPlan plan, NodeStack stack, NodeBugs bugs, SplittableRandom random, boolean inWords) {
+    Simulation(
+            SimulationPlan plan,
+            NodeStack stack,
+            NodeBugs bugs,
+            SplittableRandom random,
+            boolean inWords) {
         this.plan = plan;
         var scheduler = new VirtualScheduler();
         var faultCoverage = new FaultCoverage();
         var clusterModel = new ClusterModel(faultCoverage);
-        this.world = new SimulationWorld(scheduler, new SimulationTrace(scheduler, inWords), faultCoverage, clusterModel);
+        this.world =
+                new SimulationWorld(
+                        scheduler,
+                        new SimulationTrace(scheduler, inWords),
+                        faultCoverage,
+                        clusterModel);
         this.cluster = new SimulatedCluster(world, random.split(), stack, bugs);
         this.faults = new SimulatedFaults(cluster, world, random.split(), plan);
         this.operator = new SimulatedOperator(cluster, world, random.split(), plan.operatorEvery());
     }
 
     /**
- * 
- * @throws InvariantViolation if an invariant is violated
- */
+     * @throws InvariantViolation if an invariant is violated
+     */
     void run() {
         cluster.bootstrap(plan.voters());
         cluster.clients().start();
@@ -55,9 +65,7 @@ final class Simulation {
         injectResidualFault();
     }
 
-    /**
- * A human-readable status of each node.
- */
+    /** A human-readable status of each node. */
     List<String> describe() {
         return cluster.nodes().stream().map(SimulatedNode::describe).toList();
     }
@@ -104,9 +112,7 @@ final class Simulation {
         return world.model().membership().voters().size();
     }
 
-    /**
- * The current members that still have their disks.
- */
+    /** The current members that still have their disks. */
     private List<SimulatedNode> members() {
         var membership = world.model().membership();
         return cluster.nodes().stream()
@@ -114,9 +120,7 @@ final class Simulation {
                 .toList();
     }
 
-    /**
- * Each of these nodes must serve a write and a read, and catch up.
- */
+    /** Each of these nodes must serve a write and a read, and catch up. */
     private void awaitService(List<SimulatedNode> nodes) {
         for (var node : nodes) {
             new Probe(node).await();
@@ -149,9 +153,7 @@ final class Simulation {
         }
     }
 
-    /**
- * A client that retries until it gets a response.
- */
+    /** A client that retries until it gets a response. */
     private final class Probe {
         private final SimulatedNode node;
         private final long floor = cluster.clients().responses();

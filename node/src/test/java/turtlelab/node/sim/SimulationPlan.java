@@ -4,7 +4,9 @@ import java.util.SplittableRandom;
 import turtlelab.node.sim.check.VirtualScheduler;
 
 /**
- * The parameters of one seed's run, in nanoseconds of virtual time. The election timeout is 200-400 ms, a fifth of production's, so a 6 s pause here equals 30 s there.
+ * The parameters of one seed's run, in nanoseconds of virtual time. The election timeout is 200-400
+ * ms, a fifth of production's, so a 6 s pause here equals 30 s there.
+ *
  * @param voters initial voters
  * @param safety length of the fault phase
  * @param operatorEvery interval between operator tasks; 0 for none
@@ -67,13 +69,9 @@ public record SimulationPlan(
     public enum ResidualFault {
         /** Nothing. */
         ALL_HEALED,
-        /**
- * The current leader can send but not receive.
- */
+        /** The current leader can send but not receive. */
         DEAF_LEADER,
-        /**
- * One node is partitioned from the leader; all others reach both.
- */
+        /** One node is partitioned from the leader; all others reach both. */
         BRIDGE
     }
 }

@@ -10,7 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
-import turtlelab.join.base.ThoroughMode;
+import turtlelab.common.base.ThoroughMode;
 import turtlelab.node.sim.check.FaultCoverage;
 import turtlelab.node.sim.check.FaultCoverage.Fact;
 

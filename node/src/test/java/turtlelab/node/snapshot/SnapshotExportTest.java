@@ -11,22 +11,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.state.Command;
 import turtlelab.node.state.ApplyResult;
+import turtlelab.node.state.Command;
 import turtlelab.node.state.ReplicatedState;
 import turtlelab.node.state.alarm.Alarm;
 import turtlelab.node.state.alarm.RaisedAlarm;
 import turtlelab.node.state.auth.AccountChange;
 import turtlelab.node.state.auth.Permission;
-import turtlelab.node.state.kv.KeyRange;
-import turtlelab.node.state.kv.KvStore;
-import turtlelab.node.state.kv.Operation;
+import turtlelab.node.state.mvcc.KeyRange;
+import turtlelab.node.state.mvcc.KvStore;
+import turtlelab.node.state.mvcc.Operation;
 import turtlelab.node.state.v2.V2Command;
 import turtlelab.node.storage.Storage;
 
-/**
- * Tests that a state survives a round trip through etcd's format.
- */
+/** Tests that a state survives a round trip through etcd's format. */
 class SnapshotExportTest {
     private static final String HASH = "$2a$10$" + "x".repeat(53);
 

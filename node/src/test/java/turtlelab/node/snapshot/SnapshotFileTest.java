@@ -19,14 +19,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import turtlelab.join.base.ThoroughMode;
+import turtlelab.common.base.ThoroughMode;
 import turtlelab.node.auth.PasswordHasher;
 import turtlelab.node.state.ReplicatedState;
 import turtlelab.node.storage.StateSnapshotSink;
 
-/**
- * Tests with intact and damaged files of real etcd, and with files that are not snapshots.
- */
+/** Tests with intact and damaged files of real etcd, and with files that are not snapshots. */
 class SnapshotFileTest {
     private static final int PAGE = 4096;
 
@@ -34,7 +32,10 @@ class SnapshotFileTest {
 
     @Test
     void itsNumbersAreThoseThatEtcdctlPrints() throws IOException {
-        try (var file = SnapshotFile.open(SnapshotFixtures.unpack(SnapshotFixtures.ETCD, folder), ChecksumPolicy.REQUIRED)) {
+        try (var file =
+                SnapshotFile.open(
+                        SnapshotFixtures.unpack(SnapshotFixtures.ETCD, folder),
+                        ChecksumPolicy.REQUIRED)) {
             assertThat(file.summary())
                     .isEqualTo(new SnapshotSummary(93080317, 67, 75, 61440, List.of()));
         }
@@ -42,7 +43,10 @@ class SnapshotFileTest {
 
     @Test
     void keysLeasesAndPasswordsOfEtcdAreRestored() throws Exception {
-        var state = ReplicatedState.open(SnapshotFixtures.restored(SnapshotFixtures.unpack(SnapshotFixtures.ETCD, folder)));
+        var state =
+                ReplicatedState.open(
+                        SnapshotFixtures.restored(
+                                SnapshotFixtures.unpack(SnapshotFixtures.ETCD, folder)));
 
         assertThat(state.kv().keys()).as("the deleted one too").isEqualTo(64);
         assertThat(state.kv().compactedRevision()).isEqualTo(3);
@@ -78,12 +82,14 @@ class SnapshotFileTest {
     })
     void theTypeOfAForeignFileIsReported(String content, String message) throws IOException {
         var file = Files.writeString(folder.resolve("x"), content);
-        assertThatThrownBy(() -> SnapshotFixtures.restored(file)).hasMessageContainingAll(file + ": ", message);
+        assertThatThrownBy(() -> SnapshotFixtures.restored(file))
+                .hasMessageContainingAll(file + ": ", message);
     }
 
     @Test
     void theErrorForAFolderNamesTheDatabaseFile() {
-        assertThatThrownBy(() -> SnapshotFixtures.restored(folder)).hasMessageContaining("member/snap/db");
+        assertThatThrownBy(() -> SnapshotFixtures.restored(folder))
+                .hasMessageContaining("member/snap/db");
     }
 
     @Test
@@ -98,14 +104,17 @@ class SnapshotFileTest {
     }
 
     /**
- * Without a checksum a changed value is undetectable; other damage must give an error message.
- */
+     * Without a checksum a changed value is undetectable; other damage must give an error message.
+     */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Timeout(300)
     void whateverIsDamagedItIsRefusedOrAStateThatOpens(boolean ours) throws IOException {
         var path = SnapshotFixtures.unpack(SnapshotFixtures.ETCD, folder);
-        var intact = ours ? SnapshotFixtures.of(SnapshotFixtures.restored(path)) : Files.readAllBytes(path);
+        var intact =
+                ours
+                        ? SnapshotFixtures.of(SnapshotFixtures.restored(path))
+                        : Files.readAllBytes(path);
         var bare = Arrays.copyOf(intact, intact.length - ChecksumPolicy.BYTES);
         Files.write(path, bare);
         var seeds = ThoroughMode.times(500, 10_000);
@@ -119,9 +128,7 @@ class SnapshotFileTest {
         assertThat(refused).isBetween(seeds / 5, seeds - 1);
     }
 
-    /**
- * Mostly damages page headers, which hold lengths and pointers.
- */
+    /** Mostly damages page headers, which hold lengths and pointers. */
     private static ByteBuffer damaged(byte[] intact, SplittableRandom random) {
         var bytes = intact.clone();
         for (int left = random.nextInt(1, 4); left > 0; left--) {

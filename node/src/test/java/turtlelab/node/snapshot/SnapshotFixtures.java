@@ -8,13 +8,15 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.zip.ZipInputStream;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.state.StateRestorer;
 import turtlelab.node.state.ReplicatedState;
+import turtlelab.node.state.StateRestorer;
 import turtlelab.node.storage.SnapshotMetadata;
 import turtlelab.node.storage.Storage;
 
 /**
- * Snapshot files for tests. Each archive has a {@code snapshot.db} taken after: put gone, put colour red, put colour blue, del gone, put leased with the lease 7, put long, compaction 3, and the v2 key /dir/old.
+ * Snapshot files for tests. Each archive has a {@code snapshot.db} taken after: put gone, put
+ * colour red, put colour blue, del gone, put leased with the lease 7, put long, compaction 3, and
+ * the v2 key /dir/old.
  */
 public final class SnapshotFixtures {
     /** Also the folder {@code data} of that member, stopped. */
@@ -24,8 +26,9 @@ public final class SnapshotFixtures {
     public static final String ETCD = "etcd-3.4.23.zip";
 
     /**
- * Taken after other commands: put gone, put shell thin, put shell hard, del gone, compaction 3, put rented with a lease, the users root and reader, and auth enable.
- */
+     * Taken after other commands: put gone, put shell thin, put shell hard, del gone, compaction 3,
+     * put rented with a lease, the users root and reader, and auth enable.
+     */
     public static final String ETCD_3_5 = "etcd-3.5.30.zip";
 
     private SnapshotFixtures() {}
@@ -40,9 +43,7 @@ public final class SnapshotFixtures {
         return bytes.toByteArray();
     }
 
-    /**
- * Returns the snapshot's path.
- */
+    /** Returns the snapshot's path. */
     public static Path unpack(String archive, Path folder) throws IOException {
         try (var zip = new ZipInputStream(SnapshotFixtures.class.getResourceAsStream(archive))) {
             for (var entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {

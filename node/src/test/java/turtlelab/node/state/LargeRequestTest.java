@@ -13,21 +13,23 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.state.kv.KeyRange;
-import turtlelab.node.state.kv.KvStore;
-import turtlelab.node.state.kv.Operation;
-import turtlelab.node.state.kv.index.KeyAllocator;
+import turtlelab.node.state.mvcc.KeyRange;
+import turtlelab.node.state.mvcc.KvStore;
+import turtlelab.node.state.mvcc.Operation;
+import turtlelab.node.state.mvcc.index.KeyAllocator;
 import turtlelab.node.storage.SnapshotMetadata;
 import turtlelab.node.storage.Storage;
 import turtlelab.node.storage.UnfinishedChange;
 
 /**
- * Tests of a request whose changes exceed the heap limit: it is flushed in parts, and a crash between any two leaves no trace of it.
+ * Tests of a request whose changes exceed the heap limit: it is flushed in parts, and a crash
+ * between any two leaves no trace of it.
  */
 class LargeRequestTest {
     private static final int KEYS = 1_500;
     private static final long MAX_HELD = 14 << 20;
-    private static final SnapshotMetadata BEFORE = new SnapshotMetadata(100, 1, Bytes.utf8("members"));
+    private static final SnapshotMetadata BEFORE =
+            new SnapshotMetadata(100, 1, Bytes.utf8("members"));
     private static final KeyRange ALL = new KeyRange(Bytes.utf8("k"), Bytes.utf8("l"));
 
     @TempDir private Path folder;
@@ -38,7 +40,10 @@ class LargeRequestTest {
     @BeforeEach
     void open() throws IOException {
         storage = Storage.open(folder.resolve("state.mv"));
-        state = ReplicatedState.open(storage, new KvStore.Limits(this::write, Long.MAX_VALUE, KeyAllocator.HEAP));
+        state =
+                ReplicatedState.open(
+                        storage,
+                        new KvStore.Limits(this::write, Long.MAX_VALUE, KeyAllocator.HEAP));
     }
 
     @AfterEach
@@ -58,9 +63,7 @@ class LargeRequestTest {
         assertNothingIsLeftOf(new Command.RevokeLease(1));
     }
 
-    /**
- * Each lease has its own revision, so those already revoked need not be revoked again.
- */
+    /** Each lease has its own revision, so those already revoked need not be revoked again. */
     @Test
     void expiryOfManyLeasesResumesAfterACrash() throws IOException {
         fill(3);
@@ -111,9 +114,7 @@ class LargeRequestTest {
         }
     }
 
-    /**
- * Puts keys of ten kilobytes, spread over this many leases, or none.
- */
+    /** Puts keys of ten kilobytes, spread over this many leases, or none. */
     private void fill(int leases) {
         for (long lease = 1; lease <= leases; lease++) {
             apply(new Command.GrantLease(lease, 60));
@@ -133,9 +134,7 @@ class LargeRequestTest {
         state.apply(command, 1);
     }
 
-    /**
- * Flushes as a replica does, and saves what a crash would leave.
- */
+    /** Flushes as a replica does, and saves what a crash would leave. */
     private void write(UnfinishedChange command) {
         assertThat(storage.uncommittedBytes()).isLessThan(MAX_HELD);
         state.save();

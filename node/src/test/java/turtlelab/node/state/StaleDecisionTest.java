@@ -6,12 +6,10 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.state.kv.Operation;
+import turtlelab.node.state.mvcc.Operation;
 import turtlelab.node.storage.Storage;
 
-/**
- * Tests that a leader's decision has no effect if logged in any other term.
- */
+/** Tests that a leader's decision has no effect if logged in any other term. */
 class StaleDecisionTest {
     private static final long TERM = 5;
 

@@ -7,12 +7,10 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.state.alarm.Alarm;
 import turtlelab.node.state.alarm.RaisedAlarm;
-import turtlelab.node.state.kv.Operation;
+import turtlelab.node.state.mvcc.Operation;
 import turtlelab.node.storage.Storage;
 
-/**
- * Tests that state hashes are equal exactly when the data is equal.
- */
+/** Tests that state hashes are equal exactly when the data is equal. */
 class StateHashTest {
     private final ReplicatedState state = ReplicatedState.open(Storage.inMemory());
     private long index;

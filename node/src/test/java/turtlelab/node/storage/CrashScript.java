@@ -13,7 +13,8 @@ import turtlelab.node.sim.disk.SimulatedFolder;
 import turtlelab.node.storage.files.StateFolder;
 
 /**
- * A seeded random sequence of an apply thread's storage operations, with the expected table content after each entry.
+ * A seeded random sequence of an apply thread's storage operations, with the expected table content
+ * after each entry.
  */
 final class CrashScript {
     static final String FILE = "state.mv";
@@ -33,9 +34,7 @@ final class CrashScript {
         this.storage = Storage.open(folder, FILE);
     }
 
-    /**
- * Applies an entry, or performs one operation between entries.
- */
+    /** Applies an entry, or performs one operation between entries. */
     void step() throws IOException {
         switch (random.nextInt(20)) {
             case 0, 1, 2, 3, 4 -> entry();
@@ -84,9 +83,7 @@ final class CrashScript {
         committed = index;
     }
 
-    /**
- * An entry that is flushed in parts, after all existing keys.
- */
+    /** An entry that is flushed in parts, after all existing keys. */
     private void largeEntry() {
         var first = Bytes.utf8("%08d".formatted(index));
         for (int part = random.nextInt(1, 4); part > 0; part--) {
@@ -107,9 +104,7 @@ final class CrashScript {
         }
     }
 
-    /**
- * Installs a snapshot of the same content, as if a leader had sent it.
- */
+    /** Installs a snapshot of the same content, as if a leader had sent it. */
     private void snapshot() throws IOException {
         try (var snapshot = storage.snapshot(metadata());
                 var writer = StateSnapshotWriter.replacing(storage, metadata())) {
@@ -130,23 +125,17 @@ final class CrashScript {
         return new SnapshotMetadata(index, 1, Bytes.utf8("members at " + index));
     }
 
-    /**
- * The index that must survive a kill.
- */
+    /** The index that must survive a kill. */
     long committed() {
         return committed;
     }
 
-    /**
- * The index that must survive a power loss.
- */
+    /** The index that must survive a power loss. */
     long durable() {
         return durable;
     }
 
-    /**
- * Checks that recovery finds exactly the state of one index.
- */
+    /** Checks that recovery finds exactly the state of one index. */
     Storage check(SimulatedFolder left, long minIndex) throws IOException {
         var found = Storage.open(left.open(), FILE);
         var metadata = found.metadata();
@@ -156,9 +145,7 @@ final class CrashScript {
         return found;
     }
 
-    /**
- * Continues from the recovered state.
- */
+    /** Continues from the recovered state. */
     void restart(SimulatedFolder left, long minIndex) throws IOException {
         storage = check(left, minIndex);
         index = storage.metadata().index();

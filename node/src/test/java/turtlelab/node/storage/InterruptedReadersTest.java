@@ -14,9 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.node.base.Bytes;
 
-/**
- * Tests that interrupting a reader of the state never affects other threads.
- */
+/** Tests that interrupting a reader of the state never affects other threads. */
 class InterruptedReadersTest {
     private static final int KEYS = 2_500;
     private static final int ROUNDS = 60;
@@ -50,9 +48,7 @@ class InterruptedReadersTest {
         }
     }
 
-    /**
- * The apply and sync threads may be interrupted in mid-operation at shutdown.
- */
+    /** The apply and sync threads may be interrupted in mid-operation at shutdown. */
     @Test
     void anInterruptedThreadOpensChangesShrinksAndClosesTheFile() throws IOException {
         Thread.currentThread().interrupt();

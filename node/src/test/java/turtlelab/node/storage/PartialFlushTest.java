@@ -11,11 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.node.base.Bytes;
 
-/**
- * Tests that a change flushed in parts takes effect only when it is complete.
- */
+/** Tests that a change flushed in parts takes effect only when it is complete. */
 class PartialFlushTest {
-    private static final SnapshotMetadata BEFORE = new SnapshotMetadata(7, 3, Bytes.utf8("members"));
+    private static final SnapshotMetadata BEFORE =
+            new SnapshotMetadata(7, 3, Bytes.utf8("members"));
     private static final SnapshotMetadata AFTER = new SnapshotMetadata(8, 3, Bytes.utf8("members"));
     private static final UnfinishedChange CHANGE = new UnfinishedChange("a", key(1000));
     private static final Bytes VALUE = Bytes.utf8("v".repeat(100));
@@ -83,9 +82,7 @@ class PartialFlushTest {
         }
     }
 
-    /**
- * Parts reuse old space, but never that of the commit recovered after a power loss.
- */
+    /** Parts reuse old space, but never that of the commit recovered after a power loss. */
     @Test
     void theLastSyncedCommitIsNotWrittenOver() throws IOException {
         try (var storage = filled()) {

@@ -24,8 +24,10 @@ import turtlelab.node.base.MemberId;
 import turtlelab.node.sim.disk.SimulatedFolder;
 
 class StateSnapshotTest {
-    private static final SnapshotMetadata LEADERS = new SnapshotMetadata(100, 4, Bytes.utf8("three members"));
-    private static final SnapshotMetadata OWN = new SnapshotMetadata(10, 2, Bytes.utf8("one member"));
+    private static final SnapshotMetadata LEADERS =
+            new SnapshotMetadata(100, 4, Bytes.utf8("three members"));
+    private static final SnapshotMetadata OWN =
+            new SnapshotMetadata(10, 2, Bytes.utf8("one member"));
     private static final Bytes KEY = Bytes.utf8("key");
 
     @TempDir private Path folder;
@@ -117,8 +119,7 @@ class StateSnapshotTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void aSnapshotOnAFullDiskIsRefusedWithTheReasonAndLeavesNoFile(int writes)
-            throws IOException {
+    void aSnapshotOnAFullDiskIsRefusedWithTheReasonAndLeavesNoFile(int writes) throws IOException {
         var disk = new SimulatedFolder();
         var done = new AtomicInteger();
         disk.setFaults(
@@ -184,9 +185,7 @@ class StateSnapshotTest {
         assertThat(folder.resolve("follower.incoming-1")).exists();
     }
 
-    /**
- * The first transfer's writer may close it late.
- */
+    /** The first transfer's writer may close it late. */
     @Test
     void theSecondOfTwoTransfersIsInstalledAlthoughTheFirstIsClosedMeanwhile() throws IOException {
         var bytes = snapshot(leader, 4096);

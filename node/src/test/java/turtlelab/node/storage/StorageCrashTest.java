@@ -11,14 +11,16 @@ import org.h2.mvstore.MVStore;
 import org.h2.mvstore.MVStoreException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.join.base.ThoroughMode;
+import turtlelab.common.base.ThoroughMode;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.sim.disk.DiskFaultHook;
 import turtlelab.node.sim.disk.SimulatedFolder;
 import turtlelab.node.storage.files.ByteArrayType;
 
 /**
- * Injects a kill or power loss before every write, sync, truncate, rename and delete. The recovered state must be consistent and include all acknowledged commits. More seeds: {@code -Dstorage.seeds=500}.
+ * Injects a kill or power loss before every write, sync, truncate, rename and delete. The recovered
+ * state must be consistent and include all acknowledged commits. More seeds: {@code
+ * -Dstorage.seeds=500}.
  */
 class StorageCrashTest {
     private static final int SEEDS = Integer.getInteger("storage.seeds", ThoroughMode.times(2, 4));
@@ -30,9 +32,7 @@ class StorageCrashTest {
     private SimulatedFolder disk = new SimulatedFolder();
     private int crashes;
 
-    /**
- * Crashes a process and returns the index that must survive.
- */
+    /** Crashes a process and returns the index that must survive. */
     private interface Crash {
         long of(SimulatedFolder disk, CrashScript script);
     }
@@ -74,9 +74,7 @@ class StorageCrashTest {
         runSeeds(script -> runWithEarlyCrashes(script, StorageCrashTest::refuse, this::losePower));
     }
 
-    /**
- * The next process finds it all in the page cache, and its first sync has nothing to write.
- */
+    /** The next process finds it all in the page cache, and its first sync has nothing to write. */
     @Test
     void whatAFailedSyncHasLeftInMemoryIsWrittenByTheNextStart() {
         runSeeds(
@@ -88,9 +86,7 @@ class StorageCrashTest {
                 });
     }
 
-    /**
- * After a start that found nothing, the first sync must not make stale content durable.
- */
+    /** After a start that found nothing, the first sync must not make stale content durable. */
     @Test
     void aNewFileSurvivesRepeatedPowerLoss() throws IOException {
         for (int seed = 0; seed < 200; seed++) {
@@ -104,7 +100,8 @@ class StorageCrashTest {
                         .isGreaterThanOrEqualTo(durable);
                 for (int i = random.nextInt(4); i > 0; i--) {
                     storage.table("t").put(Bytes.utf8("k" + i), Bytes.utf8("v" + run));
-                    storage.commit(new SnapshotMetadata(storage.metadata().index() + 1, 1, Bytes.EMPTY));
+                    storage.commit(
+                            new SnapshotMetadata(storage.metadata().index() + 1, 1, Bytes.EMPTY));
                     durable = random.nextInt(3) == 0 ? storage.sync().index() : durable;
                 }
                 disk.losePower(random);
@@ -124,7 +121,9 @@ class StorageCrashTest {
                                     .keyType(ByteArrayType.TYPE)
                                     .valueType(ByteArrayType.TYPE));
             meta.put(Bytes.utf8("format").raw(), Bytes.utf8("1").raw());
-            meta.put(Bytes.utf8("mark").raw(), new SnapshotMetadata(7, 1, Bytes.EMPTY).encoded().raw());
+            meta.put(
+                    Bytes.utf8("mark").raw(),
+                    new SnapshotMetadata(7, 1, Bytes.EMPTY).encoded().raw());
             old.commit();
         }
         for (boolean power : new boolean[] {false, true}) {
@@ -182,9 +181,7 @@ class StorageCrashTest {
         }
     }
 
-    /**
- * Crashes a copy of the disk at every operation.
- */
+    /** Crashes a copy of the disk at every operation. */
     private void runToTheEnd(CrashScript script, Crash crash) throws IOException {
         disk.setFaults(
                 _ -> {
@@ -203,15 +200,14 @@ class StorageCrashTest {
         void happen() throws IOException;
     }
 
-    private void runWithEarlyCrashes(CrashScript script, Event event, Crash crash) throws IOException {
+    private void runWithEarlyCrashes(CrashScript script, Event event, Crash crash)
+            throws IOException {
         for (int run = 0; run < SHORT_RUNS; run++) {
             runUntil(script, event, crash);
         }
     }
 
-    /**
- * Injects a fault at one operation, tearing the write.
- */
+    /** Injects a fault at one operation, tearing the write. */
     private void runUntil(CrashScript script, Event event, Crash crash) throws IOException {
         var operations = new int[] {random.nextInt(1, 2 << random.nextInt(8))};
         disk.tearWrites(random);

@@ -26,16 +26,15 @@ class StorageTest {
             storage.commit(new SnapshotMetadata(7, 3, Bytes.utf8("members")));
         }
         try (var storage = Storage.open(file())) {
-            assertThat(storage.metadata()).isEqualTo(new SnapshotMetadata(7, 3, Bytes.utf8("members")));
+            assertThat(storage.metadata())
+                    .isEqualTo(new SnapshotMetadata(7, 3, Bytes.utf8("members")));
             assertThat(storage.durable()).isEqualTo(storage.metadata());
             assertThat(storage.table("a").get(KEY)).isEqualTo(Bytes.utf8("1"));
             assertThat(storage.table("b").get(KEY)).isEqualTo(Bytes.utf8("2"));
         }
     }
 
-    /**
- * As in a real state, a few values take nearly all of the memory.
- */
+    /** As in a real state, a few values take nearly all of the memory. */
     @Test
     void uncommittedBytesAreCountedDespiteSkewedValueSizes() throws IOException {
         try (var storage = Storage.open(file())) {
@@ -50,9 +49,7 @@ class StorageTest {
         }
     }
 
-    /**
- * No operation may write data that is newer than the metadata.
- */
+    /** No operation may write data that is newer than the metadata. */
     @Test
     void shrinkingKeepsDataAndMetadataConsistent() throws IOException {
         var copy = folder.resolve("copy");
@@ -91,9 +88,7 @@ class StorageTest {
         }
     }
 
-    /**
- * A copy of the file simulates a kill at that moment.
- */
+    /** A copy of the file simulates a kill at that moment. */
     @Test
     void aFileCopiedAtAnyMomentHoldsDataAndIndexOfOneCommit() throws IOException {
         var random = new Random(11);
@@ -116,9 +111,7 @@ class StorageTest {
         }
     }
 
-    /**
- * Writes after the last sync may be lost, but the synced commit must stay intact.
- */
+    /** Writes after the last sync may be lost, but the synced commit must stay intact. */
     @Test
     void whatIsOverwrittenAfterASyncIsNeverWhatTheSyncedCommitNeeds() throws IOException {
         try (var storage = Storage.open(file())) {
@@ -196,7 +189,8 @@ class StorageTest {
     void aFileOfAnotherFormatIsRefused() throws IOException {
         try (var storage = Storage.open(file())) {
             storage.commit(SnapshotMetadata.ORIGIN);
-            storage.table(Storage.INTERNAL_PREFIX + "meta").put(Bytes.utf8("format"), Bytes.utf8("9"));
+            storage.table(Storage.INTERNAL_PREFIX + "meta")
+                    .put(Bytes.utf8("format"), Bytes.utf8("9"));
             storage.table("x").put(KEY, KEY);
             storage.commitAsIs();
         }

@@ -19,19 +19,20 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.base.ClusterId;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.base.TimeSource;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.replica.LocalReplica;
 import turtlelab.node.replica.ReplicaSettings;
 import turtlelab.node.replica.ThrowingHandler;
-import turtlelab.node.replica.wire.CommandCodec;
-import turtlelab.node.replica.wire.ProposalId;
+import turtlelab.node.replica.codec.CommandCodec;
+import turtlelab.node.replica.codec.ProposalId;
 import turtlelab.node.state.Command;
-import turtlelab.node.state.kv.Operation;
+import turtlelab.node.state.mvcc.Operation;
 import turtlelab.node.storage.Storage;
 
 /**
- * Tests of watches on a follower that installs a leader's snapshot: they receive their missing events from it. Entry {@code i} puts revision {@code i + 1}.
+ * Tests of watches on a follower that installs a leader's snapshot: they receive their missing
+ * events from it. Entry {@code i} puts revision {@code i + 1}.
  */
 class SnapshotWatchTest {
     private static final MemberId SELF = new MemberId(1);
@@ -167,9 +168,7 @@ class SnapshotWatchTest {
         return LongStream.rangeClosed(first, last).boxed().toList();
     }
 
-    /**
- * A client that records its responses.
- */
+    /** A client that records its responses. */
     private static final class Reader implements WatchClient {
         private final List<WatchStreamResponse> received = new CopyOnWriteArrayList<>();
         private volatile boolean takes = true;
@@ -190,7 +189,8 @@ class SnapshotWatchTest {
         List<Long> revisions(long id) {
             var revisions = new ArrayList<Long>();
             for (var response : received) {
-                if (response instanceof WatchStreamResponse.Events(var of, var batch, _) && of == id) {
+                if (response instanceof WatchStreamResponse.Events(var of, var batch, _)
+                        && of == id) {
                     batch.events().forEach(event -> revisions.add(event.kv().modRevision()));
                 }
             }

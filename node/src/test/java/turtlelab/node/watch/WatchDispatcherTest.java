@@ -10,8 +10,8 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.state.kv.KeyRange;
-import turtlelab.node.state.kv.Operation;
+import turtlelab.node.state.mvcc.KeyRange;
+import turtlelab.node.state.mvcc.Operation;
 
 /**
  * Tests of the watch guarantees, without threads and sockets. A store's first put is revision 2.
@@ -83,8 +83,10 @@ class WatchDispatcherTest {
         fixture.put("a", "1");
         var client = fixture.client();
         var range = KeyRange.single(Bytes.utf8("a"));
-        client.sends(create(range, new WatchStreamRequest.Options(false, true, true, false, false)));
-        client.sends(create(range, new WatchStreamRequest.Options(true, false, false, false, false)));
+        client.sends(
+                create(range, new WatchStreamRequest.Options(false, true, true, false, false)));
+        client.sends(
+                create(range, new WatchStreamRequest.Options(true, false, false, false, false)));
         fixture.put("a", "2");
         fixture.write(new Operation.Delete(range, false));
         fixture.run();
@@ -124,7 +126,9 @@ class WatchDispatcherTest {
         client.sends(WatchFixture.watch("a", 5));
         fixture.run();
         assertThat(client.received)
-                .contains(new WatchStreamResponse.Created(0, 6), new WatchStreamResponse.Compacted(0, 5));
+                .contains(
+                        new WatchStreamResponse.Created(0, 6),
+                        new WatchStreamResponse.Compacted(0, 5));
         assertThat(client.events(1)).containsExactly("PUT a=3@5", "PUT a=4@6");
         assertThat(fixture.dispatcher.stats().watches()).isEqualTo(1);
     }
@@ -181,7 +185,8 @@ class WatchDispatcherTest {
         assertThat(told).isNotEmpty().hasSizeLessThan(5_000);
         assertThat(told.getFirst()).endsWith("@2");
         assertThat(told.getLast()).endsWith("@" + (told.size() + 1));
-        assertThat(client.received.getLast()).isEqualTo(new WatchStreamResponse.Compacted(0, 5_900));
+        assertThat(client.received.getLast())
+                .isEqualTo(new WatchStreamResponse.Compacted(0, 5_900));
         assertThat(fixture.dispatcher.stats().watches()).isZero();
     }
 
@@ -199,16 +204,20 @@ class WatchDispatcherTest {
                         new WatchStreamResponse.Created(1, 1),
                         new WatchStreamResponse.Created(2, 1),
                         new WatchStreamResponse.Created(-7, 1),
-                        new WatchStreamResponse.Refused(WatchStreamResponse.Reason.DUPLICATE_ID, 1));
+                        new WatchStreamResponse.Refused(
+                                WatchStreamResponse.Reason.DUPLICATE_ID, 1));
     }
 
     @Test
     void anEmptyRangeIsRefused() {
         var client = fixture.client();
         client.sends(
-                create(new KeyRange(Bytes.utf8("b"), Bytes.utf8("a")), WatchStreamRequest.Options.ALL));
+                create(
+                        new KeyRange(Bytes.utf8("b"), Bytes.utf8("a")),
+                        WatchStreamRequest.Options.ALL));
         assertThat(client.received)
-                .containsExactly(new WatchStreamResponse.Refused(WatchStreamResponse.Reason.EMPTY_RANGE, 1));
+                .containsExactly(
+                        new WatchStreamResponse.Refused(WatchStreamResponse.Reason.EMPTY_RANGE, 1));
     }
 
     @Test
@@ -219,7 +228,9 @@ class WatchDispatcherTest {
             client.sends(WatchFixture.watch(name, 0));
         }
         var refused = new WatchStreamResponse.Refused(WatchStreamResponse.Reason.TOO_MANY, 1);
-        assertThat(client.received).contains(refused).startsWith(new WatchStreamResponse.Created(0, 1));
+        assertThat(client.received)
+                .contains(refused)
+                .startsWith(new WatchStreamResponse.Created(0, 1));
         client.sends(new WatchStreamRequest.Cancel(0));
         client.sends(WatchFixture.watch(name, 0));
         assertThat(client.received.getLast()).isInstanceOf(WatchStreamResponse.Created.class);
@@ -238,7 +249,9 @@ class WatchDispatcherTest {
         fixture.put("a", "1");
         fixture.run();
         assertThat(client.received)
-                .containsExactly(new WatchStreamResponse.Created(0, 1), new WatchStreamResponse.Canceled(0, 1));
+                .containsExactly(
+                        new WatchStreamResponse.Created(0, 1),
+                        new WatchStreamResponse.Canceled(0, 1));
         assertThat(fixture.dispatcher.stats()).isEqualTo(new WatchStats(0, 1, 0, 0));
     }
 
@@ -310,9 +323,7 @@ class WatchDispatcherTest {
         assertThat(client.asked).isEqualTo(4_097);
     }
 
-    /**
- * Fast and slow clients with random ranges and starts, compared with the full history.
- */
+    /** Fast and slow clients with random ranges and starts, compared with the full history. */
     @Test
     void everyWatchReceivesItsWholeHistoryExactlyOnceAndInOrder() {
         var random = new Random(23);
@@ -357,7 +368,8 @@ class WatchDispatcherTest {
                 .filter(
                         event ->
                                 request.range().contains(Bytes.utf8(event.split("=", 2)[0]))
-                                        && Long.parseLong(event.split("@", 2)[1]) >= request.start())
+                                        && Long.parseLong(event.split("@", 2)[1])
+                                                >= request.start())
                 .map(event -> "PUT " + event)
                 .toList();
     }
@@ -379,7 +391,8 @@ class WatchDispatcherTest {
         return new WatchStreamRequest.Create(KeyRange.single(Bytes.utf8("a")), 0, id, all());
     }
 
-    private static WatchStreamRequest.Create create(KeyRange range, WatchStreamRequest.Options options) {
+    private static WatchStreamRequest.Create create(
+            KeyRange range, WatchStreamRequest.Options options) {
         return new WatchStreamRequest.Create(range, 0, 0, options);
     }
 

@@ -7,19 +7,15 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.replica.ManualNodeTime;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.ReplicatedState;
-import turtlelab.node.state.kv.KeyRange;
-import turtlelab.node.state.kv.Operation;
+import turtlelab.node.state.mvcc.KeyRange;
+import turtlelab.node.state.mvcc.Operation;
 import turtlelab.node.storage.Storage;
 
-/**
- * A manually driven watch dispatcher over a real in-memory state, with recording clients.
- */
+/** A manually driven watch dispatcher over a real in-memory state, with recording clients. */
 final class WatchFixture {
     static final Duration INTERVAL = Duration.ofSeconds(10);
 
-    /**
- * Enough for all tests except the one that exhausts it.
- */
+    /** Enough for all tests except the one that exhausts it. */
     static final long MAX_BYTES = 1 << 20;
 
     final ReplicatedState state = ReplicatedState.open(Storage.inMemory());
@@ -29,9 +25,7 @@ final class WatchFixture {
             new WatchDispatcher(state.kv(), new ProgressTimer(time, INTERVAL), events, MAX_BYTES);
     private long index;
 
-    /**
- * A client that records its responses while it is ready.
- */
+    /** A client that records its responses while it is ready. */
     final class Client implements WatchClient {
         final WatchStream stream = new WatchStream(this, _ -> {}, events);
         final List<WatchStreamResponse> received = new ArrayList<>();
@@ -69,13 +63,12 @@ final class WatchFixture {
             dispatcher.process(stream);
         }
 
-        /**
- * The events received for a watch, such as {@code PUT key=value@revision}.
- */
+        /** The events received for a watch, such as {@code PUT key=value@revision}. */
         List<String> events(long id) {
             var events = new ArrayList<String>();
             for (var response : received) {
-                if (response instanceof WatchStreamResponse.Events(var of, var batch, _) && of == id) {
+                if (response instanceof WatchStreamResponse.Events(var of, var batch, _)
+                        && of == id) {
                     batch.events()
                             .forEach(
                                     event ->
@@ -118,9 +111,7 @@ final class WatchFixture {
         }
     }
 
-    /**
- * Runs the dispatcher until it is idle.
- */
+    /** Runs the dispatcher until it is idle. */
     void run() {
         do {
             dispatcher.sendNewEvents();

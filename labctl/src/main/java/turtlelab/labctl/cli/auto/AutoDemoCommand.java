@@ -7,12 +7,12 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.FileTree;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.auto.AutoClusterDemo;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.OptionValues;
-import turtlelab.labctl.cli.open.SessionMixin;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.lab.Engine;
 
 /** {@code labctl auto demo}. */
@@ -20,7 +20,10 @@ import turtlelab.labctl.lab.Engine;
         name = "demo",
         header = "Run the blog post's four-terminal example in one terminal.",
         description = {
-            "Starts local hosts on the post's ports (2379 and up), waits for the cluster, grows and shrinks it, shows the decision history, and stops every process it started. Each command is printed so that you can repeat it. Nothing is left behind, except logs after a failure."
+            "Starts local hosts on the post's ports (2379 and up), waits for the cluster, grows and"
+                    + " shrinks it, shows the decision history, and stops every process it started."
+                    + " Each command is printed so that you can repeat it. Nothing is left behind,"
+                    + " except logs after a failure."
         },
         footer = {"%nExamples:", "  labctl auto demo", "  labctl auto demo --hosts 5 --stay"})
 final class AutoDemoCommand implements Callable<Integer> {
@@ -52,9 +55,11 @@ final class AutoDemoCommand implements Callable<Integer> {
         try {
             var program = hostContext.programLocator().daemon(Engine.TURTLED);
             var address = run.session().host();
-            AutoClusterDemo.preflight(address, hosts, Path.of(System.getProperty("java.io.tmpdir")));
+            AutoClusterDemo.preflight(
+                    address, hosts, Path.of(System.getProperty("java.io.tmpdir")));
             var folder = Files.createTempDirectory("labctl-auto-demo");
-            try (var demo = new AutoClusterDemo(address, program, folder, hostContext.time(), run::print)) {
+            try (var demo =
+                    new AutoClusterDemo(address, program, folder, hostContext.time(), run::print)) {
                 var hook = new Thread(() -> stop(demo), "demo-end");
                 Runtime.getRuntime().addShutdownHook(hook);
                 runDemo(demo);

@@ -8,19 +8,18 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import turtlelab.join.auto.DecisionLogEntry;
-import turtlelab.join.base.Json;
+import turtlelab.common.base.Json;
+import turtlelab.common.membership.auto.DecisionLogEntry;
 import turtlelab.labctl.auto.AutoClusterClient.Snapshot;
 import turtlelab.labctl.auto.HostRow;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.SessionMixin;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.SessionMixin;
 
 /** {@code labctl auto explain}. */
 @Command(
         name = "explain",
-        header =
-                "Show the leader's next step or what it waits for, with the quorum calculation.",
+        header = "Show the leader's next step or what it waits for, with the quorum calculation.",
         footer = {"%nExample:", "  labctl auto explain"})
 final class AutoExplainCommand implements Callable<Integer> {
     @Mixin private final SessionMixin run = new SessionMixin();
@@ -39,12 +38,13 @@ final class AutoExplainCommand implements Callable<Integer> {
     }
 
     /**
- * The output of the command.
- * @param sums the quorum arithmetic of the voting members
- * @param from the key that sets the desired size; empty for the default
- * @param hosts host names by state
- * @param step the leader's next step; empty if no leader has decided yet
- */
+     * The output of the command.
+     *
+     * @param sums the quorum arithmetic of the voting members
+     * @param from the key that sets the desired size; empty for the default
+     * @param hosts host names by state
+     * @param step the leader's next step; empty if no leader has decided yet
+     */
     private record Explanation(
             String sums,
             int wanted,

@@ -4,10 +4,10 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import turtlelab.join.base.Json;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.SessionMixin;
+import turtlelab.common.base.Json;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.SessionMixin;
 
 /** {@code labctl auto history}. */
 @Command(

@@ -3,18 +3,14 @@ package turtlelab.labctl.cli.auto;
 import picocli.CommandLine.Parameters;
 import turtlelab.labctl.auto.AutoClusterClient;
 import turtlelab.labctl.auto.HostRow;
-import turtlelab.labctl.cli.open.OptionValues;
+import turtlelab.labctl.cli.support.OptionValues;
 
-/**
- * An argument that names a host of the cluster.
- */
+/** An argument that names a host of the cluster. */
 final class AutoHostArgument {
     @Parameters(paramLabel = "HOST", description = "Its name, as `labctl auto status` shows it.")
     private String name = "";
 
-    /**
- * The name, checked against the known hosts, since a typo would be accepted silently.
- */
+    /** The name, checked against the known hosts, since a typo would be accepted silently. */
     String validated(AutoClusterClient cluster) throws InterruptedException {
         var names = cluster.snapshot().hosts().stream().map(HostRow::name).toList();
         if (!names.contains(name)) {

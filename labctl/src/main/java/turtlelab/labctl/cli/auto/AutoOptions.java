@@ -4,16 +4,12 @@ import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.labctl.auto.AutoClusterClient;
-import turtlelab.labctl.cli.open.EndpointsOption;
-import turtlelab.labctl.cli.open.LabOptions;
+import turtlelab.labctl.cli.support.EndpointsOption;
+import turtlelab.labctl.cli.support.LabOptions;
 
-/**
- * The options that select the cluster and the output format.
- */
+/** The options that select the cluster and the output format. */
 final class AutoOptions {
-    /**
- * The client URL of the first host in the blog post's example.
- */
+    /** The client URL of the first host in the blog post's example. */
     private static final String FIRST_HOST = "http://%s:2379";
 
     @Mixin private final EndpointsOption endpoints = new EndpointsOption();

@@ -3,15 +3,16 @@ package turtlelab.labctl.cli.auto;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.SessionMixin;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.SessionMixin;
 
 /** {@code labctl auto revoke}. */
 @Command(
         name = "revoke",
         header = "Bar a host from membership: it leaves, stays a client, and is not nominated.",
-        description = "A leader transfers leadership first. A member stays while the quorum needs it.",
+        description =
+                "A leader transfers leadership first. A member stays while the quorum needs it.",
         footer = {"%nExample:", "  labctl auto revoke h2"})
 final class AutoRevokeCommand implements Callable<Integer> {
     @Mixin private final SessionMixin run = new SessionMixin();

@@ -6,26 +6,30 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import turtlelab.join.auto.IdealSize;
-import turtlelab.join.base.Json;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.OptionValues;
-import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.SessionMixin;
+import turtlelab.common.base.Json;
+import turtlelab.common.membership.auto.IdealSize;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.cli.support.SessionMixin;
 
 /** {@code labctl auto size}. */
 @Command(
         name = "size",
         header = "Show or set the desired number of members.",
         description =
-                "The same as `etcdctl put /_mgmt/idealClusterSize N`, but an invalid value is rejected instead of ignored.",
+                "The same as `etcdctl put /_mgmt/idealClusterSize N`, but an invalid value is"
+                        + " rejected instead of ignored.",
         footer = {"%nExamples:", "  labctl auto size", "  labctl auto size 5"})
 final class AutoSizeCommand implements Callable<Integer> {
     @Mixin private final SessionMixin run = new SessionMixin();
     @Mixin private final LabOptions lab = new LabOptions();
     @Mixin private final AutoOptions options = new AutoOptions();
 
-    @Parameters(arity = "0..1", paramLabel = "N", description = "Desired number of members, 1 to 65535.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "N",
+            description = "Desired number of members, 1 to 65535.")
     private Optional<String> wanted = Optional.empty();
 
     @Override

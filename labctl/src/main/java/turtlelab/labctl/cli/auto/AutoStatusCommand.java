@@ -4,13 +4,13 @@ import java.util.LinkedHashMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import turtlelab.join.auto.DecisionLogEntry;
-import turtlelab.join.base.Json;
+import turtlelab.common.base.Json;
+import turtlelab.common.membership.auto.DecisionLogEntry;
 import turtlelab.labctl.auto.AutoClusterClient.Snapshot;
 import turtlelab.labctl.auto.HostRow;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.SessionMixin;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.render.TerminalTable;
 
 /** {@code labctl auto status}. */
@@ -32,7 +32,9 @@ final class AutoStatusCommand implements Callable<Integer> {
         } else {
             table(snapshot);
         }
-        return members(snapshot) == snapshot.state().size().wanted() ? ExitCodes.OK : ExitCodes.UNHEALTHY;
+        return members(snapshot) == snapshot.state().size().wanted()
+                ? ExitCodes.OK
+                : ExitCodes.UNHEALTHY;
     }
 
     private void table(Snapshot snapshot) {
@@ -41,11 +43,14 @@ final class AutoStatusCommand implements Callable<Integer> {
             table.row(cells(host));
         }
         table.lines(run.session().terminal().width()).forEach(run::print);
-        run.printErr("%d of %d members".formatted(members(snapshot), snapshot.state().size().wanted()));
+        run.printErr(
+                "%d of %d members".formatted(members(snapshot), snapshot.state().size().wanted()));
         snapshot.warning().ifPresent(run::printErr);
         snapshot.state().size().error().ifPresent(it -> run.printErr("ignored: " + it));
         snapshot.state().size().hint().ifPresent(it -> run.printErr("hint: " + it));
-        snapshot.decision().map(DecisionLogEntry::why).ifPresent(it -> run.printErr("the leader: " + it));
+        snapshot.decision()
+                .map(DecisionLogEntry::why)
+                .ifPresent(it -> run.printErr("the leader: " + it));
     }
 
     private static String[] cells(HostRow host) {

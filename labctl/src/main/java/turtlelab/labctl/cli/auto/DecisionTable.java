@@ -1,12 +1,10 @@
 package turtlelab.labctl.cli.auto;
 
 import java.util.List;
-import turtlelab.join.auto.DecisionLogEntry;
+import turtlelab.common.membership.auto.DecisionLogEntry;
 import turtlelab.labctl.render.TerminalTable;
 
-/**
- * A table of an automatic cluster's decision history.
- */
+/** A table of an automatic cluster's decision history. */
 final class DecisionTable {
     private DecisionTable() {}
 

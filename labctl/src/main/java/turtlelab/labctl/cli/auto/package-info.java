@@ -1,6 +1,4 @@
-/**
- * The subcommands of {@code labctl auto}, which inspect and control automatic clustering.
- */
+/** The subcommands of {@code labctl auto}, which inspect and control automatic clustering. */
 @NullMarked
 package turtlelab.labctl.cli.auto;
 

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import turtlelab.labctl.cert.CertSubject;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.LabOptions;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.lab.action.LabCertificates;
 
 /** {@code labctl certs}. */
@@ -31,9 +31,7 @@ import turtlelab.labctl.lab.action.LabCertificates;
 public final class CertsCommand {
     static final String NAMES = "Certificates, nodes or users: turtle1-peer, turtle1, alice.";
 
-    /**
- * Changes certificates, copies them to the nodes, and prints the result.
- */
+    /** Changes certificates, copies them to the nodes, and prints the result. */
     static int change(
             LabOptions options,
             LabCertificates certs,

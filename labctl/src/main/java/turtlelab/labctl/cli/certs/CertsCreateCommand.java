@@ -8,8 +8,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.labctl.cert.CertSubject;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.LabOptions;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.lab.action.LabCertificates;
 
 /** {@code labctl certs create}. */

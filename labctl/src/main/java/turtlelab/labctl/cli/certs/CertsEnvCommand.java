@@ -6,9 +6,9 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import turtlelab.labctl.cli.open.ClientVariables;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.LabOptions;
+import turtlelab.labctl.cli.support.ClientVariables;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.lab.action.LabCertificates;
 
 /** {@code labctl certs env}. */
@@ -20,7 +20,10 @@ import turtlelab.labctl.lab.action.LabCertificates;
 final class CertsEnvCommand implements Callable<Integer> {
     @Mixin private final LabOptions options = new LabOptions();
 
-    @Parameters(arity = "0..1", paramLabel = "USER", description = "The user whose certificate to use (root).")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "USER",
+            description = "The user whose certificate to use (root).")
     private String user = "root";
 
     @Override

@@ -8,13 +8,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.labctl.cert.CertDefect;
-import turtlelab.labctl.cli.open.OptionValues;
-import turtlelab.labctl.cli.open.LabOptions;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lab.action.LabCertificates;
 
-/**
- * {@code labctl certs invalidate}.
- */
+/** {@code labctl certs invalidate}. */
 @Command(
         name = "invalidate",
         header = "Replace a valid certificate with an invalid one.",
@@ -41,8 +39,10 @@ final class CertsInvalidateCommand implements Callable<Integer> {
         var lab = options.planned(Optional.empty());
         var certs = new LabCertificates(lab);
         var subjects = certs.named(names);
-        if (defect == CertDefect.OTHER_HOST && subjects.stream().anyMatch(it -> it.hosts().isEmpty())) {
-            throw OptionValues.invalid("--as other-host: a client's certificate names no host; name a node");
+        if (defect == CertDefect.OTHER_HOST
+                && subjects.stream().anyMatch(it -> it.hosts().isEmpty())) {
+            throw OptionValues.invalid(
+                    "--as other-host: a client's certificate names no host; name a node");
         }
         return CertsCommand.change(
                 options,

@@ -6,7 +6,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import turtlelab.labctl.cli.open.LabOptions;
+import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.lab.action.LabCertificates;
 
 /** {@code labctl certs revoke}. */

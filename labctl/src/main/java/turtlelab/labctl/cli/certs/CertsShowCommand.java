@@ -9,13 +9,13 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import turtlelab.join.base.Json;
-import turtlelab.join.text.Printable;
-import turtlelab.join.tls.CertificateInfo;
+import turtlelab.common.base.Json;
+import turtlelab.common.text.Printable;
+import turtlelab.common.tls.CertificateInfo;
 import turtlelab.labctl.cert.CertStatus;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.CliSession;
+import turtlelab.labctl.cli.support.CliSession;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.lab.action.LabCertificates;
 import turtlelab.labctl.render.TerminalTable;
 
@@ -50,7 +50,10 @@ final class CertsShowCommand implements Callable<Integer> {
                     it.subject().name(),
                     state(it),
                     it.info()
-                            .map(one -> LocalDate.ofInstant(one.notAfter(), ZoneOffset.UTC).toString())
+                            .map(
+                                    one ->
+                                            LocalDate.ofInstant(one.notAfter(), ZoneOffset.UTC)
+                                                    .toString())
                             .orElse("-"),
                     String.valueOf(it.daysLeft()),
                     it.info().map(CertsShowCommand::issuedTo).orElse("-"));
@@ -66,8 +69,7 @@ final class CertsShowCommand implements Callable<Integer> {
     }
 
     private static String issuedTo(CertificateInfo info) {
-        var issuedTo =
-                info.hosts().isEmpty() ? info.commonName() : String.join(" ", info.hosts());
+        var issuedTo = info.hosts().isEmpty() ? info.commonName() : String.join(" ", info.hosts());
         return issuedTo.isEmpty() ? "no user" : Printable.line(issuedTo);
     }
 

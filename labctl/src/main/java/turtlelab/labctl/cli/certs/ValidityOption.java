@@ -3,11 +3,9 @@ package turtlelab.labctl.cli.certs;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 import turtlelab.labctl.cert.LabCa;
-import turtlelab.labctl.cli.open.OptionValues;
+import turtlelab.labctl.cli.support.OptionValues;
 
-/**
- * The option for the validity period of new certificates.
- */
+/** The option for the validity period of new certificates. */
 final class ValidityOption {
     private static final int MAX_DAYS = 3650;
 

@@ -1,6 +1,4 @@
-/**
- * The subcommands of {@code labctl certs}.
- */
+/** The subcommands of {@code labctl certs}. */
 @NullMarked
 package turtlelab.labctl.cli.certs;
 

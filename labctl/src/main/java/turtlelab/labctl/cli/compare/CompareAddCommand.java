@@ -4,8 +4,8 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.OptionValues;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.compare.MemberAddComparison;
 
 /** {@code labctl compare add}. */
@@ -13,7 +13,8 @@ import turtlelab.labctl.compare.MemberAddComparison;
         name = "add",
         header = "Grow from one node to two: as a voter, and as a learner first.",
         description =
-                "A voter counts toward the quorum as soon as it is added: writes stop until its daemon runs. A learner counts only after it has caught up.",
+                "A voter counts toward the quorum as soon as it is added: writes stop until its"
+                        + " daemon runs. A learner counts only after it has caught up.",
         footer = {
             "%nExamples:",
             "  labctl compare add",
@@ -28,8 +29,7 @@ final class CompareAddCommand implements Callable<Integer> {
             names = "--start-delay",
             paramLabel = "DURATION",
             defaultValue = "2s",
-            description =
-                    "Delay between adding the member and starting it (${DEFAULT-VALUE}).")
+            description = "Delay between adding the member and starting it (${DEFAULT-VALUE}).")
     private String startDelay = "";
 
     @Override

@@ -5,15 +5,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
-import turtlelab.labctl.cli.open.CliSession;
+import turtlelab.labctl.cli.support.CliSession;
 import turtlelab.labctl.compare.ComparisonReport;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.action.TemporaryLab;
 import turtlelab.labctl.render.ProgressReporter;
 
-/**
- * The options shared by all comparisons.
- */
+/** The options shared by all comparisons. */
 @Command
 final class CompareOptions {
 
@@ -39,16 +37,13 @@ final class CompareOptions {
     @Spec(Spec.Target.MIXEE)
     private @Nullable CommandSpec spec;
 
-    /**
- * A task that runs a comparison and reports its progress.
- */
+    /** A task that runs a comparison and reports its progress. */
     interface Task {
-        ComparisonReport run(Engine engine, String heap, ProgressReporter progress) throws InterruptedException;
+        ComparisonReport run(Engine engine, String heap, ProgressReporter progress)
+                throws InterruptedException;
     }
 
-    /**
- * Runs the comparison and prints it.
- */
+    /** Runs the comparison and prints it. */
     void print(Task task) throws InterruptedException {
         if (spec == null) {
             throw new IllegalStateException("used outside of a command line");

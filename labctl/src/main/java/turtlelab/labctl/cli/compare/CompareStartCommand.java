@@ -4,8 +4,8 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.OptionValues;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.compare.StartupComparison;
 
 /** {@code labctl compare start}. */
@@ -13,7 +13,8 @@ import turtlelab.labctl.compare.StartupComparison;
         name = "start",
         header = "Bootstrap a cluster: all nodes at once, and one after the other.",
         description =
-                "Reports the time to the first leader, from the first start and from the start that completed a quorum. No write succeeds until then.",
+                "Reports the time to the first leader, from the first start and from the start that"
+                        + " completed a quorum. No write succeeds until then.",
         footer = {
             "%nExamples:",
             "  labctl compare start",
@@ -45,7 +46,8 @@ final class CompareStartCommand implements Callable<Integer> {
             throw OptionValues.invalid("--nodes %d: use 3, 5 or 7".formatted(nodes));
         }
         options.print(
-                (engine, heap, progress) -> new StartupComparison(engine, heap, nodes, pause, progress).run());
+                (engine, heap, progress) ->
+                        new StartupComparison(engine, heap, nodes, pause, progress).run());
         return ExitCodes.OK;
     }
 }

@@ -1,6 +1,4 @@
-/**
- * The subcommands of {@code labctl compare}.
- */
+/** The subcommands of {@code labctl compare}. */
 @NullMarked
 package turtlelab.labctl.cli.compare;
 

@@ -6,19 +6,20 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import turtlelab.common.base.IoErrors;
+import turtlelab.common.base.SimpleHttp;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.base.SimpleHttp;
-import turtlelab.join.base.IoErrors;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.OptionValues;
-import turtlelab.labctl.cli.open.SessionMixin;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.cli.support.SessionMixin;
 
 /** {@code labctl discovery new}. */
 @Command(
         name = "new",
         header = "Ask a discovery service for a new token and print its URL.",
         description =
-                "Works with labctl's own service, a turtled (which also serves /new), or any other service that implements etcd's discovery protocol.",
+                "Works with labctl's own service, a turtled (which also serves /new), or any other"
+                        + " service that implements etcd's discovery protocol.",
         footer = {
             "%nExamples:",
             "  labctl discovery new --size 5",

@@ -5,9 +5,9 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.OptionValues;
-import turtlelab.labctl.cli.open.SessionMixin;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.discovery.DiscoveryServer;
 import turtlelab.labctl.discovery.DiscoveryServer.Faults;
 import turtlelab.labctl.discovery.DiscoveryTokenStore;
@@ -17,7 +17,8 @@ import turtlelab.labctl.discovery.DiscoveryTokenStore;
         name = "serve",
         header = "Run a discovery service until Ctrl-C.",
         description = {
-            "It implements etcd's protocol: /new?size=N creates a token, and members register under it. State is kept in memory, so a restart loses all tokens.",
+            "It implements etcd's protocol: /new?size=N creates a token, and members register under"
+                    + " it. State is kept in memory, so a restart loses all tokens.",
             "%nThe fault flags make it slow, failing or stale, to show how nodes react."
         },
         footer = {
@@ -76,12 +77,17 @@ final class DiscoveryServeCommand implements Callable<Integer> {
         var time = run.session().context().time();
         var settings =
                 new DiscoveryTokenStore.Settings(
-                        OptionValues.duration("--token-ttl", ttl), OptionValues.duration("--stale", stale));
+                        OptionValues.duration("--token-ttl", ttl),
+                        OptionValues.duration("--stale", stale));
         OptionValues.atLeast(0, "--fail-every", failEvery);
         var faults = new Faults(OptionValues.duration("--delay", delay), failEvery);
         try (var server =
                 DiscoveryServer.open(
-                        address(listen), advertise, new DiscoveryTokenStore(settings, time), faults, time)) {
+                        address(listen),
+                        advertise,
+                        new DiscoveryTokenStore(settings, time),
+                        faults,
+                        time)) {
             run.print(server.url());
             run.printErr("a new token: curl '%s/new?size=3'".formatted(server.url()));
             run.awaitInterrupt();

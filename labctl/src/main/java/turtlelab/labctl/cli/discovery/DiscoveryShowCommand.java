@@ -5,10 +5,10 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import turtlelab.join.base.Json;
-import turtlelab.join.registry.DiscoveryListing;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.SessionMixin;
+import turtlelab.common.base.Json;
+import turtlelab.common.discovery.DiscoveryListing;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.render.TerminalTable;
 
 /** {@code labctl discovery show}. */

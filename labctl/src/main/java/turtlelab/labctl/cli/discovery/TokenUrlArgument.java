@@ -2,23 +2,19 @@ package turtlelab.labctl.cli.discovery;
 
 import java.io.IOException;
 import picocli.CommandLine.Parameters;
+import turtlelab.common.base.IoErrors;
+import turtlelab.common.discovery.DiscoveryUrl;
+import turtlelab.common.discovery.RegistryException;
+import turtlelab.common.discovery.V2DiscoveryRegistry;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.base.IoErrors;
-import turtlelab.join.registry.DiscoveryUrl;
-import turtlelab.join.registry.V2DiscoveryRegistry;
-import turtlelab.join.registry.RegistryException;
 
-/**
- * An argument that names a discovery token.
- */
+/** An argument that names a discovery token. */
 final class TokenUrlArgument {
 
     @Parameters(index = "0", paramLabel = "URL", description = "The token's URL.")
     private String url = "";
 
-    /**
- * A request to the discovery service.
- */
+    /** A request to the discovery service. */
     interface Call<T> {
         T execute(V2DiscoveryRegistry registry) throws IOException, RegistryException;
     }
@@ -27,7 +23,8 @@ final class TokenUrlArgument {
         try {
             return DiscoveryUrl.parse(url);
         } catch (IllegalArgumentException e) {
-            throw new LabException(LabException.Kind.CONFIGURATION, String.valueOf(e.getMessage()), e);
+            throw new LabException(
+                    LabException.Kind.CONFIGURATION, String.valueOf(e.getMessage()), e);
         }
     }
 

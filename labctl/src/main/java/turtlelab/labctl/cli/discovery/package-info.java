@@ -1,6 +1,4 @@
-/**
- * The subcommands of {@code labctl discovery}.
- */
+/** The subcommands of {@code labctl discovery}. */
 @NullMarked
 package turtlelab.labctl.cli.discovery;
 

@@ -6,9 +6,9 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import turtlelab.join.base.Json;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.SessionMixin;
+import turtlelab.common.base.Json;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.dns.DnsConsistencyCheck;
 
 /** {@code labctl dns check}. */
@@ -16,7 +16,9 @@ import turtlelab.labctl.dns.DnsConsistencyCheck;
         name = "check",
         header = "Compare the DNS records with the nodes they point to.",
         description =
-                "A domain must point to one cluster and to all of its members. Finds split bootstraps, stale and missing records, and nodes that do not respond. Exits with 7 when something is wrong.",
+                "A domain must point to one cluster and to all of its members. Finds split"
+                    + " bootstraps, stale and missing records, and nodes that do not respond. Exits"
+                    + " with 7 when something is wrong.",
         footer = {"%nExample:", "  labctl dns check --domain lab.test"})
 final class DnsCheckCommand implements Callable<Integer> {
 
@@ -30,7 +32,9 @@ final class DnsCheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var findings = new DnsConsistencyCheck(options.domain(), options.dns(Optional.empty()), TIMEOUT).run();
+        var findings =
+                new DnsConsistencyCheck(options.domain(), options.dns(Optional.empty()), TIMEOUT)
+                        .run();
         if (json) {
             run.print(Json.write(findings));
         } else {

@@ -9,11 +9,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.OptionValues;
-import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.SessionMixin;
-import turtlelab.labctl.cli.open.TimeoutOption;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.cli.support.SessionMixin;
+import turtlelab.labctl.cli.support.TimeoutOption;
 import turtlelab.labctl.dns.DnsCluster;
 import turtlelab.labctl.dns.StaleRecords;
 import turtlelab.labctl.lab.LiveLab;
@@ -23,8 +23,11 @@ import turtlelab.labctl.lab.LiveLab;
         name = "create",
         header = "Create and publish nodes, wait for every resolver, then start them.",
         description = {
-            "Each node gets a unique name and three records. No daemon starts before every node's own resolver sees all records. When a step fails, everything is rolled back, records first.",
-            "%n--one-by-one does it wrong on purpose: each node starts before the next is published, and `labctl doctor` names the resulting clusters."
+            "Each node gets a unique name and three records. No daemon starts before every node's"
+                + " own resolver sees all records. When a step fails, everything is rolled back,"
+                + " records first.",
+            "%n--one-by-one does it wrong on purpose: each node starts before the next is"
+                    + " published, and `labctl doctor` names the resulting clusters."
         },
         footer = {
             "%nExamples:",
@@ -55,7 +58,9 @@ final class DnsClusterCreateCommand implements Callable<Integer> {
             description = "How long to wait for DNS (default: ${DEFAULT-VALUE}).")
     private long dnsTimeout = 600;
 
-    @Option(names = "--one-by-one", description = "Cause a split bootstrap: publish and start one by one.")
+    @Option(
+            names = "--one-by-one",
+            description = "Cause a split bootstrap: publish and start one by one.")
     private boolean oneByOne;
 
     @Option(
@@ -88,9 +93,7 @@ final class DnsClusterCreateCommand implements Callable<Integer> {
         return ExitCodes.OK;
     }
 
-    /**
- * Assigns unique names, so that a rebuilt cluster never reuses those of an earlier one.
- */
+    /** Assigns unique names, so that a rebuilt cluster never reuses those of an earlier one. */
     private LiveLab withUniqueNames(LiveLab planned) {
         var nodes = new ArrayList<NodeSpec>();
         for (var node : planned.lab().nodes()) {

@@ -4,12 +4,12 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.SessionMixin;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.dns.DnsCluster;
-import turtlelab.labctl.dns.StaleRecords;
 import turtlelab.labctl.dns.DnsRegistration;
+import turtlelab.labctl.dns.StaleRecords;
 
 /** {@code labctl dns-cluster destroy}. */
 @Command(
@@ -42,9 +42,7 @@ final class DnsClusterDestroyCommand implements Callable<Integer> {
         return ExitCodes.OK;
     }
 
-    /**
- * Removes stale records of labs that were removed in another way.
- */
+    /** Removes stale records of labs that were removed in another way. */
     private void removeStaleRecords() {
         try {
             var registration = new DnsRegistration(dns.domain(), dns.server());

@@ -5,8 +5,7 @@ import picocli.CommandLine.Command;
 /** {@code labctl dns}. */
 @Command(
         name = "dns",
-        header =
-                "Serve the lab's own DNS, publish nodes in it, and check its records.",
+        header = "Serve the lab's own DNS, publish nodes in it, and check its records.",
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             DnsServeCommand.class,

@@ -4,13 +4,11 @@ import java.util.List;
 import org.xbill.DNS.Record;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import turtlelab.labctl.cli.open.OptionValues;
+import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.dns.NodeRecords;
 import turtlelab.labctl.lab.Ports;
 
-/**
- * The options that describe a node's DNS records.
- */
+/** The options that describe a node's DNS records. */
 final class DnsNodeOptions {
 
     @Parameters(index = "0", paramLabel = "NODE", description = "The node's name.")
@@ -48,10 +46,12 @@ final class DnsNodeOptions {
 
     List<Record> records(DnsOptions options, String address) {
         if (!name.matches("[A-Za-z0-9][A-Za-z0-9-]{0,62}")) {
-            throw OptionValues.invalid("'%s' is not a valid host name: use letters, digits, dashes".formatted(name));
+            throw OptionValues.invalid(
+                    "'%s' is not a valid host name: use letters, digits, dashes".formatted(name));
         }
         if (!suffix.matches("[A-Za-z0-9-]{0,40}")) {
-            throw OptionValues.invalid("--service-name '%s': use letters, digits, dashes".formatted(suffix));
+            throw OptionValues.invalid(
+                    "--service-name '%s': use letters, digits, dashes".formatted(suffix));
         }
         try {
             var ports = new Ports(clientPort, peerPort);

@@ -5,28 +5,24 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.xbill.DNS.TSIG;
 import picocli.CommandLine.Option;
-import turtlelab.join.srv.Dns;
-import turtlelab.join.srv.DnsJavaResolver;
-import turtlelab.labctl.cli.open.OptionValues;
-import turtlelab.labctl.cli.open.SessionMixin;
-import turtlelab.labctl.dns.NodeRecords;
+import turtlelab.common.discovery.dns.Dns;
+import turtlelab.common.discovery.dns.DnsJavaResolver;
+import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.dns.DnsRegistration;
+import turtlelab.labctl.dns.NodeRecords;
 import turtlelab.labctl.dns.provider.CloudDnsProvider;
 import turtlelab.labctl.dns.provider.DnsProvider;
 import turtlelab.labctl.dns.provider.Rfc2136Provider;
 
-/**
- * The options that select the domain, the name server and the DNS provider.
- */
+/** The options that select the domain, the name server and the DNS provider. */
 public final class DnsOptions {
     /** Where {@code labctl dns serve} listens. */
     public static final String DEFAULT_SERVER = DnsRegistration.DEFAULT_SERVER;
 
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(2);
 
-    /**
- * The kind of provider that hosts the records.
- */
+    /** The kind of provider that hosts the records. */
     enum ProviderKind {
         server,
         cloudflare
@@ -44,7 +40,8 @@ public final class DnsOptions {
             paramLabel = "HOST:PORT",
             defaultValue = DEFAULT_SERVER,
             description =
-                    "The name server to query and update (default: ${DEFAULT-VALUE}); 'system' uses this machine's resolver.")
+                    "The name server to query and update (default: ${DEFAULT-VALUE}); 'system' uses"
+                            + " this machine's resolver.")
     private String server = DEFAULT_SERVER;
 
     @Option(
@@ -58,7 +55,8 @@ public final class DnsOptions {
             paramLabel = "NAME",
             defaultValue = "server",
             description =
-                    "The DNS provider: ${COMPLETION-CANDIDATES}. Cloudflare credentials are read from LABCTL_DNS_EMAIL and LABCTL_DNS_KEY.")
+                    "The DNS provider: ${COMPLETION-CANDIDATES}. Cloudflare credentials are read"
+                            + " from LABCTL_DNS_EMAIL and LABCTL_DNS_KEY.")
     private ProviderKind providerKind = ProviderKind.server;
 
     @Option(
@@ -75,9 +73,7 @@ public final class DnsOptions {
             description = "How long resolvers may cache records (default: ${DEFAULT-VALUE}).")
     private long ttl = 5;
 
-    /**
- * The domain, without a trailing dot.
- */
+    /** The domain, without a trailing dot. */
     public String domain() {
         var text = domain.replaceAll("\\.$", "");
         NodeRecords.name(text);
@@ -91,30 +87,26 @@ public final class DnsOptions {
         return ttl;
     }
 
-    /**
- * The name server as given.
- */
+    /** The name server as given. */
     public String server() {
         return server;
     }
 
-    /**
- * A resolver that queries from the given local address, or from any.
- */
+    /** A resolver that queries from the given local address, or from any. */
     public Dns dns(Optional<String> from) {
         return server.equals("system")
                 ? DnsJavaResolver.system()
                 : DnsJavaResolver.at(OptionValues.address("--server", server), from, QUERY_TIMEOUT);
     }
 
-    /**
- * The provider that hosts the records.
- */
+    /** The provider that hosts the records. */
     public DnsProvider provider(SessionMixin run) {
         return switch (providerKind) {
             case server ->
                     new Rfc2136Provider(
-                            OptionValues.address("--server", server), NodeRecords.name(domain()), tsig());
+                            OptionValues.address("--server", server),
+                            NodeRecords.name(domain()),
+                            tsig());
             case cloudflare -> {
                 var environment = run.session().environment();
                 var account =
@@ -123,7 +115,8 @@ public final class DnsOptions {
                                 environment.getOrDefault("LABCTL_DNS_EMAIL", ""),
                                 environment.getOrDefault("LABCTL_DNS_KEY", ""));
                 if (account.email().isEmpty() || account.key().isEmpty()) {
-                    throw OptionValues.invalid("set LABCTL_DNS_EMAIL and LABCTL_DNS_KEY to the account's credentials");
+                    throw OptionValues.invalid(
+                            "set LABCTL_DNS_EMAIL and LABCTL_DNS_KEY to the account's credentials");
                 }
                 yield CloudDnsProvider.open(account, domain(), run.session().context().time());
             }

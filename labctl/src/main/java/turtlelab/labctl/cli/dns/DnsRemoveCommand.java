@@ -7,8 +7,8 @@ import org.xbill.DNS.SRVRecord;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.SessionMixin;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.dns.NodeRecords;
 
 /** {@code labctl dns rm}. */

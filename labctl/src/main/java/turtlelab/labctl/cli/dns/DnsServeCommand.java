@@ -9,23 +9,24 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.OptionValues;
-import turtlelab.labctl.cli.open.SessionMixin;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.dns.NodeRecords;
-import turtlelab.labctl.dns.server.DnsServer;
 import turtlelab.labctl.dns.server.DnsFaults;
+import turtlelab.labctl.dns.server.DnsServer;
 import turtlelab.labctl.dns.server.DnsZone;
 import turtlelab.labctl.fault.FaultStore;
-import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.FaultDaemonProcess;
+import turtlelab.labctl.lab.LabFolder;
 
 /** {@code labctl dns serve}. */
 @Command(
         name = "serve",
         header = "Run an authoritative name server for one domain until Ctrl-C.",
         description = {
-            "Serves UDP and TCP. It allows updates (RFC 2136) and zone transfers (AXFR) without a key, so keep it on loopback or in the lab's network.",
+            "Serves UDP and TCP. It allows updates (RFC 2136) and zone transfers (AXFR) without a"
+                    + " key, so keep it on loopback or in the lab's network.",
             "%nThe fault flags make it slow, stale or lossy; so does `labctl fault` while it runs."
         },
         footer = {
@@ -89,7 +90,8 @@ final class DnsServeCommand implements Callable<Integer> {
         OptionValues.atLeast(0, "--negative-ttl", negativeTtl);
         OptionValues.atLeast(0, "--drop-every", dropEvery);
         var stale = new HashMap<String, Duration>();
-        staleFor.forEach((client, text) -> stale.put(client, OptionValues.duration("--stale-for", text)));
+        staleFor.forEach(
+                (client, text) -> stale.put(client, OptionValues.duration("--stale-for", text)));
         var faults =
                 new DnsFaults(
                         OptionValues.duration("--propagation", propagation),
@@ -100,7 +102,8 @@ final class DnsServeCommand implements Callable<Integer> {
         var zone = new DnsZone(NodeRecords.name(domain), negativeTtl, time);
         var store =
                 new FaultStore(
-                        new FaultDaemonProcess(LabFolder.beside(run.session().labFile(), run.session().seat())));
+                        new FaultDaemonProcess(
+                                LabFolder.beside(run.session().labFile(), run.session().seat())));
         try (var server =
                 DnsServer.open(
                         OptionValues.address("--listen", listen),

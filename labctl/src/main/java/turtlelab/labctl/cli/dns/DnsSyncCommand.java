@@ -7,16 +7,16 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import turtlelab.common.base.IoErrors;
+import turtlelab.common.client.GatewayCluster;
+import turtlelab.common.client.GatewayException;
+import turtlelab.common.client.RemoteMember;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.base.IoErrors;
-import turtlelab.join.cluster.GatewayCluster;
-import turtlelab.join.cluster.GatewayException;
-import turtlelab.join.cluster.RemoteMember;
-import turtlelab.labctl.cli.open.EndpointsOption;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.OptionValues;
-import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.SessionMixin;
+import turtlelab.labctl.cli.support.EndpointsOption;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.dns.DnsSync;
 
 /** {@code labctl dns sync}. */
@@ -24,7 +24,11 @@ import turtlelab.labctl.dns.DnsSync;
         name = "sync",
         header = "Update DNS to match the cluster's membership.",
         description =
-                "DNS is only read when a cluster starts, so nothing else keeps it up to date. Adds addresses before SRV records; removes SRV records, waits for their TTL, then removes addresses. The name server must not store its records in the cluster they point to (CoreDNS's etcd, SkyDNS): after an outage neither would find the other.",
+                "DNS is only read when a cluster starts, so nothing else keeps it up to date. Adds"
+                    + " addresses before SRV records; removes SRV records, waits for their TTL,"
+                    + " then removes addresses. The name server must not store its records in the"
+                    + " cluster they point to (CoreDNS's etcd, SkyDNS): after an outage neither"
+                    + " would find the other.",
         footer = {
             "%nExamples:",
             "  labctl dns sync --domain lab.test",
@@ -66,9 +70,7 @@ final class DnsSyncCommand implements Callable<Integer> {
         }
     }
 
-    /**
- * Syncs once. An outage is returned, not thrown, so that {@code --watch} survives it.
- */
+    /** Syncs once. An outage is returned, not thrown, so that {@code --watch} survives it. */
     private String attempt(DnsSync sync) throws InterruptedException {
         try {
             syncOnce(sync);

@@ -8,10 +8,10 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.OptionValues;
-import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.SessionMixin;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.dns.DnsReadinessCheck;
 import turtlelab.labctl.dns.DnsReadinessCheck.Observer;
 import turtlelab.labctl.lab.LiveLab;
@@ -21,7 +21,9 @@ import turtlelab.labctl.lab.LiveLab;
         name = "wait",
         header = "Wait until every node's own resolver sees all records.",
         description =
-                "Queries from the address of each node of the lab, or from those given, since resolvers may differ from this machine's view. Ready when both services have exactly N targets and each has an address.",
+                "Queries from the address of each node of the lab, or from those given, since"
+                        + " resolvers may differ from this machine's view. Ready when both services"
+                        + " have exactly N targets and each has an address.",
         footer = {
             "%nExamples:",
             "  labctl dns wait --domain lab.test --expect 3",
@@ -33,7 +35,11 @@ final class DnsWaitCommand implements Callable<Integer> {
     @Mixin private final LabOptions lab = new LabOptions();
     @Mixin private final DnsOptions options = new DnsOptions();
 
-    @Option(names = "--expect", required = true, paramLabel = "N", description = "Number of SRV targets.")
+    @Option(
+            names = "--expect",
+            required = true,
+            paramLabel = "N",
+            description = "Number of SRV targets.")
     private int expect;
 
     @Option(
@@ -66,7 +72,8 @@ final class DnsWaitCommand implements Callable<Integer> {
                         Duration.ofSeconds(timeout),
                         Duration.ofSeconds(interval.orElse(Math.min(5, options.ttl()))));
         var time = run.session().context().time();
-        new DnsReadinessCheck(options.domain(), expect, time).run(observers(), polling, run::printErr);
+        new DnsReadinessCheck(options.domain(), expect, time)
+                .run(observers(), polling, run::printErr);
         run.printErr("every resolver sees %d targets".formatted(expect));
         return ExitCodes.OK;
     }

@@ -1,6 +1,4 @@
-/**
- * The subcommands of {@code labctl dns} and {@code labctl dns-cluster}.
- */
+/** The subcommands of {@code labctl dns} and {@code labctl dns-cluster}. */
 @NullMarked
 package turtlelab.labctl.cli.dns;
 

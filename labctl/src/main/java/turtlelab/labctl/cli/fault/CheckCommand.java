@@ -18,23 +18,25 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import turtlelab.checker.check.Checker;
+import turtlelab.checker.history.HistoryFile;
+import turtlelab.checker.report.HtmlReport;
+import turtlelab.checker.report.JsonReport;
+import turtlelab.checker.report.TextReport;
+import turtlelab.common.base.Json;
 import turtlelab.drivers.exec.CtrlCHandler;
-import turtlelab.join.base.Json;
-import turtlelab.judge.history.HistoryFile;
-import turtlelab.judge.report.HtmlReport;
-import turtlelab.judge.report.JsonReport;
-import turtlelab.judge.report.TextReport;
-import turtlelab.judge.rule.Checker;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.OptionValues;
-import turtlelab.labctl.cli.open.LabOptions;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.OptionValues;
 
 /** {@code labctl check}. */
 @Command(
         name = "check",
         header = "Run a workload and check linearizability and other guarantees.",
         description =
-                "Writes the history, and an HTML report beside it. Exits with 0 if all guarantees were kept, 7 if one was violated, 8 if the result is inconclusive (nothing proved).",
+                "Writes the history, and an HTML report beside it. Exits with 0 if all guarantees"
+                    + " were kept, 7 if one was violated, 8 if the result is inconclusive (nothing"
+                    + " proved).",
         footer = {
             "%nExamples:",
             "  labctl check --for 60s --faults random",
@@ -78,7 +80,8 @@ public final class CheckCommand implements Callable<Integer> {
         } catch (HistoryFile.CorruptException e) {
             throw OptionValues.invalid(String.valueOf(e.getMessage()));
         } catch (FileAlreadyExistsException e) {
-            throw OptionValues.invalid(e.getFile() + " already exists: name another file with --history");
+            throw OptionValues.invalid(
+                    e.getFile() + " already exists: name another file with --history");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -96,7 +99,8 @@ public final class CheckCommand implements Callable<Integer> {
                 CtrlCHandler.interruptsThisThread(
                         () ->
                                 err.println(
-                                        "labctl: interrupted; healing, then checking the history"))) {
+                                        "labctl: interrupted; healing, then checking the"
+                                                + " history"))) {
             recording.record(options, resolve(file));
             return check(
                     file,
@@ -127,7 +131,11 @@ public final class CheckCommand implements Callable<Integer> {
             throw OptionValues.invalid(
                     "--html %s would overwrite the history: name another file".formatted(file));
         }
-        streams.err().println("Checking " + file + report.map(it -> "; the HTML report is " + it).orElse(""));
+        streams.err()
+                .println(
+                        "Checking "
+                                + file
+                                + report.map(it -> "; the HTML report is " + it).orElse(""));
         var verdict = Checker.check(new HistoryFile(resolve(file)));
         if (json) {
             streams.out()

@@ -5,14 +5,12 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.NodeArguments;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.NodeArguments;
 import turtlelab.labctl.lab.LiveLab;
 
-/**
- * A base for commands that act on the daemon of each named node, and print the result.
- */
+/** A base for commands that act on the daemon of each named node, and print the result. */
 abstract class DaemonCommand implements Callable<Integer> {
 
     @Mixin private final LabOptions options = new LabOptions();
@@ -29,8 +27,6 @@ abstract class DaemonCommand implements Callable<Integer> {
         return ExitCodes.OK;
     }
 
-    /**
- * Acts on one node, and returns a word or two for the user.
- */
+    /** Acts on one node, and returns a word or two for the user. */
     abstract String act(LiveLab lab, NodeSpec node) throws InterruptedException;
 }

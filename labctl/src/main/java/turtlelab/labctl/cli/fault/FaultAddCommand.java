@@ -13,15 +13,15 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import turtlelab.join.base.Json;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.FaultPrinter;
+import turtlelab.common.base.Json;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.FaultPrinter;
+import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.QuorumAtRiskException;
-import turtlelab.labctl.fault.kind.Fault;
-import turtlelab.labctl.fault.kind.FaultKind;
-import turtlelab.labctl.fault.kind.FaultSpec;
+import turtlelab.labctl.fault.model.Fault;
+import turtlelab.labctl.fault.model.FaultKind;
+import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.render.ProgressReporter;
 
 /** {@code labctl fault add}. */
@@ -29,7 +29,9 @@ import turtlelab.labctl.render.ProgressReporter;
         name = "add",
         header = "Inject a fault, in addition to the active ones.",
         description =
-                "`labctl fault list --kinds` shows all kinds. NODES is node names, or leader, follower, followers, all, rest. Groups are separated by / or by a quoted |.",
+                "`labctl fault list --kinds` shows all kinds. NODES is node names, or leader,"
+                    + " follower, followers, all, rest. Groups are separated by / or by a quoted"
+                    + " |.",
         modelTransformer = FaultAddCommand.NegativeAmounts.class,
         footer = {
             "%nExamples:",
@@ -78,9 +80,7 @@ final class FaultAddCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    /**
- * Makes {@code -10m} a positional argument; {@link FaultSpec} rejects unknown options.
- */
+    /** Makes {@code -10m} a positional argument; {@link FaultSpec} rejects unknown options. */
     static final class NegativeAmounts implements IModelTransformer {
         @Override
         public CommandSpec transform(CommandSpec command) {

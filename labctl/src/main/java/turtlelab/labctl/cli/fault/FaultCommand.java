@@ -7,7 +7,8 @@ import picocli.CommandLine.Command;
         name = "fault",
         header = "Inject and heal network, process, disk, clock and DNS faults.",
         description =
-                "Faults accumulate, expire when their duration is over, and are removed by `labctl down`.",
+                "Faults accumulate, expire when their duration is over, and are removed by `labctl"
+                        + " down`.",
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             FaultAddCommand.class,

@@ -7,13 +7,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.OptionValues;
-import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.fault.FaultStore;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.fault.FaultInjector;
-import turtlelab.labctl.fault.kind.Fault;
-import turtlelab.labctl.fault.kind.FaultKind;
+import turtlelab.labctl.fault.FaultStore;
+import turtlelab.labctl.fault.model.Fault;
+import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.lab.LiveLab;
 
 /** {@code labctl fault heal}. */
@@ -21,7 +21,9 @@ import turtlelab.labctl.lab.LiveLab;
         name = "heal",
         header = "Heal faults, and bring their nodes back.",
         description =
-                "Killed nodes start and paused ones resume; a node whose files were damaged is replaced by a new member. A single active fault needs no number. A fault of an incident is healed only by its kind and node.",
+                "Killed nodes start and paused ones resume; a node whose files were damaged is"
+                    + " replaced by a new member. A single active fault needs no number. A fault of"
+                    + " an incident is healed only by its kind and node.",
         footer = {
             "%nExamples:",
             "  labctl fault heal 2",

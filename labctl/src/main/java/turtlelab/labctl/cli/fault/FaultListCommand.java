@@ -12,18 +12,18 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import turtlelab.join.base.Json;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.FaultPrinter;
+import turtlelab.common.base.Json;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.FaultPrinter;
+import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.SupportedFaults;
-import turtlelab.labctl.fault.kind.FaultKind;
+import turtlelab.labctl.fault.model.FaultKind;
+import turtlelab.labctl.fault.schedule.RandomScript;
+import turtlelab.labctl.fault.schedule.ScriptCatalog;
 import turtlelab.labctl.incident.IncidentStore;
 import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.render.TerminalTable;
-import turtlelab.labctl.script.RandomScript;
-import turtlelab.labctl.script.ScriptCatalog;
 
 /** {@code labctl fault list}. */
 @Command(
@@ -62,7 +62,9 @@ final class FaultListCommand implements Callable<Integer> {
 
     private List<String> active() {
         var lab = options.existing();
-        new FaultInjector(lab, ProgressReporter.silent()).active().forEach(it -> all.add(FaultPrinter.json(it)));
+        new FaultInjector(lab, ProgressReporter.silent())
+                .active()
+                .forEach(it -> all.add(FaultPrinter.json(it)));
         var lines = FaultPrinter.lines(lab);
         if (new IncidentStore(lab.folder()).isOpenInThisLab()) {
             return Stream.concat(lines.stream(), Stream.of(INCIDENT_NOTICE)).toList();
@@ -76,7 +78,9 @@ final class FaultListCommand implements Callable<Integer> {
         var byRequirement = new LinkedHashMap<String, List<String>>();
         for (var kind : FaultKind.values()) {
             table.row(kind.usage(), kind.description(), supported.supports(kind) ? "yes" : "no");
-            byRequirement.computeIfAbsent(SupportedFaults.supportedBy(kind), _ -> new ArrayList<>()).add(kind.label());
+            byRequirement
+                    .computeIfAbsent(SupportedFaults.supportedBy(kind), _ -> new ArrayList<>())
+                    .add(kind.label());
             all.addObject()
                     .put("kind", kind.toString())
                     .put("usage", kind.usage())
@@ -98,9 +102,7 @@ final class FaultListCommand implements Callable<Integer> {
     private List<String> scripts() {
         var about =
                 new LinkedHashMap<>(
-                        Map.of(
-                                RandomScript.NAME,
-                                "Random faults; the same for the same --seed."));
+                        Map.of(RandomScript.NAME, "Random faults; the same for the same --seed."));
         new ScriptCatalog(options.session().folder())
                 .builtIn()
                 .forEach(it -> about.put(it.name(), it.about()));

@@ -5,12 +5,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import turtlelab.common.base.Deadline;
 import turtlelab.drivers.exec.CtrlCHandler;
-import turtlelab.join.base.Deadline;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.script.FaultListener;
-import turtlelab.labctl.script.ScriptRunner;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.fault.schedule.FaultListener;
+import turtlelab.labctl.fault.schedule.ScriptRunner;
 
 /** {@code labctl fault script}. */
 @Command(
@@ -30,9 +30,7 @@ final class FaultScriptCommand implements Callable<Integer> {
     @Mixin private final LabOptions options = new LabOptions();
     @Mixin private final ScriptOptions scripting = new ScriptOptions();
 
-    @Parameters(
-            paramLabel = "SCRIPT",
-            description = "A file, or the name of a built-in script.")
+    @Parameters(paramLabel = "SCRIPT", description = "A file, or the name of a built-in script.")
     private String name = "";
 
     @Option(names = "--show", description = "Print the script without running it.")
@@ -56,7 +54,9 @@ final class FaultScriptCommand implements Callable<Integer> {
                     .run(
                             script,
                             scripting.force(),
-                            Deadline.in(scripting.length(name).orElse(ScriptRunner.UNLIMITED), lab.time()));
+                            Deadline.in(
+                                    scripting.length(name).orElse(ScriptRunner.UNLIMITED),
+                                    lab.time()));
         }
         return ExitCodes.OK;
     }

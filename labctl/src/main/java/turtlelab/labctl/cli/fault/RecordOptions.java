@@ -10,27 +10,25 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import turtlelab.checker.client.Anomaly;
+import turtlelab.checker.history.HistoryWriter;
+import turtlelab.checker.workload.HistoryRecorder;
+import turtlelab.checker.workload.RecordingPlan;
+import turtlelab.checker.workload.Workload;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.judge.history.HistoryWriter;
-import turtlelab.judge.load.RecordingPlan;
-import turtlelab.judge.load.HistoryRecorder;
-import turtlelab.judge.load.Workload;
-import turtlelab.judge.member.Anomaly;
-import turtlelab.labctl.check.CheckTarget;
 import turtlelab.labctl.check.CheckRun;
-import turtlelab.labctl.cli.open.ClientVariables;
-import turtlelab.labctl.cli.open.OptionValues;
-import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.script.FaultScript;
+import turtlelab.labctl.check.CheckTarget;
+import turtlelab.labctl.cli.support.ClientVariables;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.fault.schedule.FaultScript;
 
-/**
- * The recording options of {@code labctl check}, and the code that runs the recording.
- */
+/** The recording options of {@code labctl check}, and the code that runs the recording. */
 final class RecordOptions {
 
     /**
- * A long run is rate-limited to this many operations, which can be checked in labctl's heap.
- */
+     * A long run is rate-limited to this many operations, which can be checked in labctl's heap.
+     */
     private static final double MAX_OPERATIONS = 1e6;
 
     private static final int MAX_CLIENTS = 64;
@@ -62,7 +60,8 @@ final class RecordOptions {
             names = "--inject-anomaly",
             paramLabel = "NAME",
             description =
-                    "Inject an anomaly on the client side, to see how a violation is reported: ${COMPLETION-CANDIDATES}.")
+                    "Inject an anomaly on the client side, to see how a violation is reported:"
+                            + " ${COMPLETION-CANDIDATES}.")
     private @Nullable Anomaly anomaly;
 
     @Option(
@@ -83,13 +82,15 @@ final class RecordOptions {
             names = "--recovery",
             paramLabel = "DURATION",
             description =
-                    "How soon after healing writes must resume (default: two election timeouts; eight without pre-vote).")
+                    "How soon after healing writes must resume (default: two election timeouts;"
+                            + " eight without pre-vote).")
     private @Nullable String recovery;
 
     /** Writes a complete history to a new file. An interrupt ends the load early. */
     void record(LabOptions lab, Path file) throws IOException, InterruptedException {
         var target = target(lab);
-        target.lab().ifPresent(it -> it.faultDaemon().requireFullSpeed("a check would prove nothing"));
+        target.lab()
+                .ifPresent(it -> it.faultDaemon().requireFullSpeed("a check would prove nothing"));
         var script = faults.isEmpty() ? FaultScript.NONE : scripting.script(faults, lab);
         var plan = plan(target, script);
         var err = lab.session().streams().err();
@@ -111,7 +112,8 @@ final class RecordOptions {
                     run.runScript(
                             target.lab().get(),
                             script,
-                            new CheckRun.Options(scripting.length(faults), plan.recovery(), scripting.force()));
+                            new CheckRun.Options(
+                                    scripting.length(faults), plan.recovery(), scripting.force()));
                 } else {
                     run.continueFor(scripting.length(faults).orElseThrow());
                 }
@@ -134,7 +136,8 @@ final class RecordOptions {
                             + " checked");
         }
         if (prefix.matches("/*")) {
-            throw OptionValues.invalid("--prefix: use a name that nobody else uses, such as my-check/");
+            throw OptionValues.invalid(
+                    "--prefix: use a name that nobody else uses, such as my-check/");
         }
         return endpoints.isEmpty()
                 ? CheckTarget.of(lab.existing())
@@ -160,7 +163,10 @@ final class RecordOptions {
                 title,
                 wanted.isEmpty() ? Workload.defaults() : wanted,
                 clients,
-                MAX_OPERATIONS / (scripting.length(faults).orElse(script.length()).toSeconds() + 10.0),
-                recovery == null ? target.recovery() : OptionValues.duration("--recovery", recovery));
+                MAX_OPERATIONS
+                        / (scripting.length(faults).orElse(script.length()).toSeconds() + 10.0),
+                recovery == null
+                        ? target.recovery()
+                        : OptionValues.duration("--recovery", recovery));
     }
 }

@@ -5,17 +5,15 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
-import turtlelab.labctl.cli.open.OptionValues;
-import turtlelab.labctl.cli.open.LabOptions;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.fault.SupportedFaults;
-import turtlelab.labctl.fault.kind.FaultKind;
-import turtlelab.labctl.script.RandomScript;
-import turtlelab.labctl.script.FaultScript;
-import turtlelab.labctl.script.ScriptCatalog;
+import turtlelab.labctl.fault.model.FaultKind;
+import turtlelab.labctl.fault.schedule.FaultScript;
+import turtlelab.labctl.fault.schedule.RandomScript;
+import turtlelab.labctl.fault.schedule.ScriptCatalog;
 
-/**
- * The options for loading and running a fault script.
- */
+/** The options for loading and running a fault script. */
 final class ScriptOptions {
 
     static final Duration DEFAULT_DURATION = Duration.ofSeconds(60);
@@ -39,9 +37,7 @@ final class ScriptOptions {
         return force;
     }
 
-    /**
- * The time limit; empty to run the named script to its end.
- */
+    /** The time limit; empty to run the named script to its end. */
     Optional<Duration> length(String name) {
         if (length == null) {
             return Optional.of(DEFAULT_DURATION)
@@ -54,9 +50,7 @@ final class ScriptOptions {
         return Optional.of(given);
     }
 
-    /**
- * Loads a script, and checks that the current lab supports it.
- */
+    /** Loads a script, and checks that the current lab supports it. */
     FaultScript script(String name, LabOptions lab) {
         var supported = new SupportedFaults(lab.existing());
         if (name.equals("power-cut") && !supported.supports(FaultKind.POWER_LOSS)) {
@@ -82,6 +76,8 @@ final class ScriptOptions {
 
     private RandomScript random(SupportedFaults supported) {
         return new RandomScript(
-                seed, length(RandomScript.NAME).orElseThrow(), it -> supported.unsupportedReason(it).isEmpty());
+                seed,
+                length(RandomScript.NAME).orElseThrow(),
+                it -> supported.unsupportedReason(it).isEmpty());
     }
 }

@@ -1,6 +1,4 @@
-/**
- * The commands that inject and heal faults, and check consistency.
- */
+/** The commands that inject and heal faults, and check consistency. */
 @NullMarked
 package turtlelab.labctl.cli.fault;
 

@@ -4,15 +4,16 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.LabOptions;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
 
 /** {@code labctl incident}. */
 @Command(
         name = "incident",
         header = "Be on call: find and repair the hidden cause of a cluster's trouble.",
         description =
-                "Without a subcommand it shows the pager's message, the clock and the points so far. Use the ordinary labctl commands; read-only ones cost no points.",
+                "Without a subcommand it shows the pager's message, the clock and the points so"
+                        + " far. Use the ordinary labctl commands; read-only ones cost no points.",
         synopsisSubcommandLabel = "[COMMAND]",
         subcommands = {
             IncidentListCommand.class,

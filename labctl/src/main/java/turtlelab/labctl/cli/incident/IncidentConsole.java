@@ -2,23 +2,22 @@ package turtlelab.labctl.cli.incident;
 
 import java.util.List;
 import turtlelab.classroom.incident.AttemptRecord;
-import turtlelab.classroom.incident.IncidentCatalog;
 import turtlelab.classroom.incident.Incident;
+import turtlelab.classroom.incident.IncidentCatalog;
 import turtlelab.classroom.incident.IncidentReport;
-import turtlelab.join.base.Json;
-import turtlelab.labctl.cli.open.OptionValues;
-import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.fault.kind.InvalidFaultException;
-import turtlelab.labctl.incident.IncidentStore;
+import turtlelab.common.base.Json;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.fault.model.InvalidFaultException;
 import turtlelab.labctl.incident.IncidentSession;
+import turtlelab.labctl.incident.IncidentStore;
 
-/**
- * A helper of the incident commands that finds the open incident and prints it.
- */
+/** A helper of the incident commands that finds the open incident and prints it. */
 record IncidentConsole(LabOptions options, boolean json) {
     static Incident named(String name) {
         var names = IncidentCatalog.all().stream().map(Incident::name).toList();
-        return IncidentCatalog.named(InvalidFaultException.oneOf("incident", name, names)).orElseThrow();
+        return IncidentCatalog.named(InvalidFaultException.oneOf("incident", name, names))
+                .orElseThrow();
     }
 
     IncidentStore store() {

@@ -6,16 +6,18 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.classroom.incident.AttemptRecord;
 import turtlelab.classroom.incident.IncidentReport;
-import turtlelab.join.base.Json;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.LabOptions;
+import turtlelab.common.base.Json;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
 
 /** {@code labctl incident finish}. */
 @Command(
         name = "finish",
         header = "End the incident if it is repaired, and get the report.",
         description =
-                "It is repaired when all members serve, the cause is gone and no acknowledged write is missing. Otherwise this exits with 7, and the clock keeps running. Trying costs no points.",
+                "It is repaired when all members serve, the cause is gone and no acknowledged write"
+                        + " is missing. Otherwise this exits with 7, and the clock keeps running."
+                        + " Trying costs no points.",
         footer = {"%nExamples:", "  labctl incident finish", "  labctl incident finish --give-up"})
 final class IncidentFinishCommand implements Callable<Integer> {
     @Mixin private final LabOptions options = new LabOptions();
@@ -44,7 +46,10 @@ final class IncidentFinishCommand implements Callable<Integer> {
         }
         console.print(
                 json
-                        ? Json.pretty(new IncidentReport(incident.report()).json().put("unmet", unmet.get()))
+                        ? Json.pretty(
+                                new IncidentReport(incident.report())
+                                        .json()
+                                        .put("unmet", unmet.get()))
                         : unmet.get());
         return ExitCodes.CHECK_FAILED;
     }

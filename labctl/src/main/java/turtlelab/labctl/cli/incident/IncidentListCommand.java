@@ -7,9 +7,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.classroom.incident.IncidentCatalog;
-import turtlelab.join.base.Json;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.SessionMixin;
+import turtlelab.common.base.Json;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.render.TerminalTable;
 
 /** {@code labctl incident list}. */

@@ -6,22 +6,18 @@ import java.util.Optional;
 import turtlelab.classroom.incident.AttemptRecord;
 import turtlelab.classroom.incident.Incident;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.incident.IncidentStore;
+import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.incident.IncidentLauncher;
+import turtlelab.labctl.incident.IncidentStore;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Signal;
 import turtlelab.labctl.render.ProgressReporter;
 
-/**
- * A test run of one incident in a lab that does not exist yet; it cleans up afterwards.
- */
+/** A test run of one incident in a lab that does not exist yet; it cleans up afterwards. */
 record IncidentSelfCheck(LiveLab lab, ScopedLabctl labctl) {
     private static final List<String> FINISH = List.of("incident", "finish");
 
-    /**
- * The first failed expectation, if any.
- */
+    /** The first failed expectation, if any. */
     Optional<String> firstFailure(Incident incident) throws InterruptedException {
         try {
             new IncidentLauncher(lab, labctl::echoAndRun, new SecureRandom())
@@ -51,9 +47,7 @@ record IncidentSelfCheck(LiveLab lab, ScopedLabctl labctl) {
                 : Optional.empty();
     }
 
-    /**
- * Kills all nodes, including added ones, and removes the lab.
- */
+    /** Kills all nodes, including added ones, and removes the lab. */
     private void cleanUp() throws InterruptedException {
         boolean interrupted = Thread.interrupted();
         new IncidentStore(lab.folder()).discard();

@@ -4,15 +4,16 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.LabOptions;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
 
 /** {@code labctl incident solve}. */
 @Command(
         name = "solve",
         header = "Watch labctl repair the incident; that costs all points.",
         description =
-                "It runs the commands that repair the incident's own cause. First fix anything else that you have broken.",
+                "It runs the commands that repair the incident's own cause. First fix anything else"
+                        + " that you have broken.",
         footer = {"%nExample:", "  labctl incident solve && labctl incident finish"})
 final class IncidentSolveCommand implements Callable<Integer> {
     @Mixin private final LabOptions options = new LabOptions();

@@ -13,18 +13,19 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.classroom.incident.IncidentCatalog;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.OptionValues;
-import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.incident.LabReplacementGuard;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.incident.IncidentLauncher;
+import turtlelab.labctl.incident.LabReplacementGuard;
 
 /** {@code labctl incident start}. */
 @Command(
         name = "start",
         header = "Create a cluster with a hidden fault, and start the clock.",
         description =
-                "The incident gets a new lab of three local turtled processes. An existing lab is removed, unless it holds keys of yours.",
+                "The incident gets a new lab of three local turtled processes. An existing lab is"
+                        + " removed, unless it holds keys of yours.",
         footer = {
             "%nExamples:",
             "  labctl incident start molasses",
@@ -58,7 +59,8 @@ final class IncidentStartCommand implements Callable<Integer> {
         }
         var chance = new SecureRandom();
         var all = IncidentCatalog.all();
-        var incident = name.isEmpty() ? all.get(chance.nextInt(all.size())) : IncidentConsole.named(name);
+        var incident =
+                name.isEmpty() ? all.get(chance.nextInt(all.size())) : IncidentConsole.named(name);
         var transcript = new ByteArrayOutputStream();
         var labctl = ScopedLabctl.of(options, options.folder(), ScopedLabctl.into(transcript));
         try (var progress = options.session().progress(INTERRUPT_HINT)) {
@@ -85,7 +87,8 @@ final class IncidentStartCommand implements Callable<Integer> {
         if (reasonToKeep.isPresent()) {
             throw new LabException(
                     LabException.Kind.REFUSED,
-                    reasonToKeep.get() + ": pass --replace to take the lab down, with all its data");
+                    reasonToKeep.get()
+                            + ": pass --replace to take the lab down, with all its data");
         }
         return lab.isPresent();
     }

@@ -10,10 +10,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import turtlelab.classroom.incident.IncidentCatalog;
 import turtlelab.classroom.incident.Incident;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.LabOptions;
+import turtlelab.classroom.incident.IncidentCatalog;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.action.TemporaryLab;
 
@@ -22,7 +22,9 @@ import turtlelab.labctl.lab.action.TemporaryLab;
         name = "test",
         header = "Test that incidents can be set up and solved.",
         description =
-                "Each runs in a temporary lab beside yours: its symptom must appear, `finish` must refuse, the solution must stay within par, and `finish` must accept. Exits with 7 when one fails.",
+                "Each runs in a temporary lab beside yours: its symptom must appear, `finish` must"
+                    + " refuse, the solution must stay within par, and `finish` must accept. Exits"
+                    + " with 7 when one fails.",
         footer = {"%nExamples:", "  labctl incident test", "  labctl incident test amnesia"})
 final class IncidentTestCommand implements Callable<Integer> {
     private static final String HEAP = "256m";
@@ -38,7 +40,9 @@ final class IncidentTestCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var incidents =
-                names.isEmpty() ? IncidentCatalog.all() : names.stream().map(IncidentConsole::named).toList();
+                names.isEmpty()
+                        ? IncidentCatalog.all()
+                        : names.stream().map(IncidentConsole::named).toList();
         int failed = 0;
         try (var progress = options.session().terminal().progress(options.session().streams());
                 var _ = TemporaryLab.closedAtCtrlC(progress)) {
@@ -56,7 +60,9 @@ final class IncidentTestCommand implements Callable<Integer> {
         long began = time.nanos();
         Optional<String> failure;
         try (var temporary = TemporaryLab.open(Engine.TURTLED, HEAP, 3)) {
-            var labctl = ScopedLabctl.of(options, temporary.live().folder(), ScopedLabctl.into(transcript));
+            var labctl =
+                    ScopedLabctl.of(
+                            options, temporary.live().folder(), ScopedLabctl.into(transcript));
             failure = new IncidentSelfCheck(temporary.live(), labctl).firstFailure(incident);
         }
         var out = options.session().streams().out();

@@ -8,28 +8,22 @@ import java.io.PrintStream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import turtlelab.join.base.StdStreams;
-import turtlelab.labctl.cli.open.CommandInvoker;
-import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.CliSession;
-import turtlelab.labctl.incident.plot.LabctlInvoker;
+import turtlelab.common.base.StdStreams;
+import turtlelab.labctl.cli.support.CliSession;
+import turtlelab.labctl.cli.support.CommandInvoker;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.incident.scenario.LabctlInvoker;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.Seat;
 import turtlelab.labctl.render.Terminal;
 
-/**
- * A runner of labctl commands on one lab, which ignores variables that point to other clusters.
- */
+/** A runner of labctl commands on one lab, which ignores variables that point to other clusters. */
 record ScopedLabctl(CommandInvoker invoker, CliSession session) implements LabctlInvoker {
-    /**
- * On a busy machine the first call of a new JVM exceeds etcdctl's default timeouts.
- */
+    /** On a busy machine the first call of a new JVM exceeds etcdctl's default timeouts. */
     private static final Map<String, String> TIMEOUTS =
             Map.of("ETCDCTL_DIAL_TIMEOUT", "30s", "ETCDCTL_COMMAND_TIMEOUT", "30s");
 
-    /**
- * A runner for this lab that uses these streams.
- */
+    /** A runner for this lab that uses these streams. */
     static ScopedLabctl of(LabOptions options, LabFolder folder, StdStreams streams) {
         var own = options.session();
         var environment = new HashMap<>(own.environment());
@@ -43,9 +37,7 @@ record ScopedLabctl(CommandInvoker invoker, CliSession session) implements Labct
         return new ScopedLabctl(options.invoker(), session);
     }
 
-    /**
- * Streams that write to the transcript, and have empty input.
- */
+    /** Streams that write to the transcript, and have empty input. */
     static StdStreams into(ByteArrayOutputStream transcript) {
         var out = new PrintStream(transcript, true, UTF_8);
         return new StdStreams(InputStream.nullInputStream(), out, out);
@@ -56,9 +48,7 @@ record ScopedLabctl(CommandInvoker invoker, CliSession session) implements Labct
         return invoker.call(session, args);
     }
 
-    /**
- * Prints the command, then runs it.
- */
+    /** Prints the command, then runs it. */
     int echoAndRun(List<String> args) {
         session.streams().out().println("$ labctl " + String.join(" ", args));
         return run(args);

@@ -1,6 +1,4 @@
-/**
- * The subcommands of {@code labctl incident}.
- */
+/** The subcommands of {@code labctl incident}. */
 @NullMarked
 package turtlelab.labctl.cli.incident;
 

@@ -3,17 +3,13 @@ package turtlelab.labctl.cli.install;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import turtlelab.labctl.install.LabctlInstaller;
 import turtlelab.labctl.install.InstallPaths;
+import turtlelab.labctl.install.LabctlInstaller;
 
-/**
- * The launcher script of a checkout, which passes its own path to labctl.
- */
+/** The launcher script of a checkout, which passes its own path to labctl. */
 final class CheckoutLauncher {
 
-    /**
- * The message for when no launcher has passed its path.
- */
+    /** The message for when no launcher has passed its path. */
     static final String PACKAGED =
             "This labctl came with a package: its package manager installs and removes it.";
 

@@ -8,7 +8,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import turtlelab.labctl.cli.open.SessionMixin;
+import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.install.CompletionShell;
 
 /** {@code labctl completion}. */

@@ -8,9 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import turtlelab.labctl.install.CommandTree;
 
-/**
- * A builder of the tree of commands and options for shell completion, from picocli's model.
- */
+/** A builder of the tree of commands and options for shell completion, from picocli's model. */
 final class CompletionTreeBuilder {
 
     private static final String NODE = "NODE";
@@ -38,9 +36,7 @@ final class CompletionTreeBuilder {
                 .toList();
     }
 
-    /**
- * {@code help} takes one command name and nothing else.
- */
+    /** {@code help} takes one command name and nothing else. */
     private static List<CommandTree> helpTopics(CommandSpec help, List<String> path) {
         return help.parent().subcommands().keySet().stream()
                 .map(it -> new CommandTree(append(path, it), "", List.of(), List.of(), false))

@@ -6,8 +6,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.SessionMixin;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.install.ShellSetupHints;
 
 /** {@code labctl install}. */
@@ -15,7 +15,9 @@ import turtlelab.labctl.install.ShellSetupHints;
         name = "install",
         header = "Put labctl and its completion where your shell finds them.",
         description =
-                "Installs a link to this labctl in ~/.local/bin, and completion for bash, zsh and fish; as root for all users, in /usr/local. Other programs' files are left alone. Repeat it after an update, so that new commands are completed too.",
+                "Installs a link to this labctl in ~/.local/bin, and completion for bash, zsh and"
+                    + " fish; as root for all users, in /usr/local. Other programs' files are left"
+                    + " alone. Repeat it after an update, so that new commands are completed too.",
         footer = {"%nExample:", "  labctl install"})
 public final class InstallCommand implements Callable<Integer> {
 
@@ -31,8 +33,12 @@ public final class InstallCommand implements Callable<Integer> {
             return ExitCodes.OK;
         }
         var installer = CheckoutLauncher.installation(launcher.get(), run.session().environment());
-        installer.install(CompletionTreeBuilder.of(spec.root())).forEach(it -> run.print("installed " + it));
-        new ShellSetupHints(installer.paths(), run.session().environment()).lines().forEach(run::printErr);
+        installer
+                .install(CompletionTreeBuilder.of(spec.root()))
+                .forEach(it -> run.print("installed " + it));
+        new ShellSetupHints(installer.paths(), run.session().environment())
+                .lines()
+                .forEach(run::printErr);
         return ExitCodes.OK;
     }
 }

@@ -3,8 +3,8 @@ package turtlelab.labctl.cli.install;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.SessionMixin;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.SessionMixin;
 
 /** {@code labctl uninstall}. */
 @Command(
@@ -24,7 +24,8 @@ public final class UninstallCommand implements Callable<Integer> {
             return ExitCodes.OK;
         }
         var removed =
-                CheckoutLauncher.installation(launcher.get(), run.session().environment()).uninstall();
+                CheckoutLauncher.installation(launcher.get(), run.session().environment())
+                        .uninstall();
         removed.forEach(it -> run.print("removed " + it));
         if (removed.isEmpty()) {
             run.printErr("Nothing was installed: nothing to remove.");

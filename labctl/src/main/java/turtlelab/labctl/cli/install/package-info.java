@@ -1,6 +1,4 @@
-/**
- * The commands that install labctl on the PATH, with shell completion.
- */
+/** The commands that install labctl on the PATH, with shell completion. */
 @NullMarked
 package turtlelab.labctl.cli.install;
 

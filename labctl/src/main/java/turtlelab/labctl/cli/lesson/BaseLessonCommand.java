@@ -15,23 +15,21 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import turtlelab.classroom.lesson.format.InvalidLessonException;
-import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.classroom.lesson.format.LessonCatalog;
+import turtlelab.classroom.lesson.format.RawLesson;
+import turtlelab.common.base.Json;
+import turtlelab.common.base.Spelling;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.base.Json;
-import turtlelab.join.base.Spelling;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.OptionValues;
-import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.CliSession;
-import turtlelab.labctl.lesson.LessonController;
-import turtlelab.labctl.lesson.ProgressStore;
+import turtlelab.labctl.cli.support.CliSession;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lesson.BuiltInLessons;
+import turtlelab.labctl.lesson.LessonController;
 import turtlelab.labctl.lesson.LessonSession;
+import turtlelab.labctl.lesson.ProgressStore;
 
-/**
- * The base class of the {@code labctl lesson} commands.
- */
+/** The base class of the {@code labctl lesson} commands. */
 abstract class BaseLessonCommand implements Callable<Integer> {
     @Mixin private final LabOptions options = new LabOptions();
     @Spec private @Nullable CommandSpec spec;
@@ -40,7 +38,8 @@ abstract class BaseLessonCommand implements Callable<Integer> {
     public final Integer call() throws InterruptedException {
         var parsed = Objects.requireNonNull(spec).commandLine().getParseResult();
         if (parsed.hasMatchedOption("--engine") || parsed.hasMatchedOption("--driver")) {
-            throw OptionValues.invalid("a lesson chooses its engine and driver itself: leave them out");
+            throw OptionValues.invalid(
+                    "a lesson chooses its engine and driver itself: leave them out");
         }
         try {
             if (!parsed.hasMatchedOption("--json")) {
@@ -48,7 +47,8 @@ abstract class BaseLessonCommand implements Callable<Integer> {
             }
             return execute();
         } catch (InvalidLessonException e) {
-            throw new LabException(LabException.Kind.CONFIGURATION, String.valueOf(e.getMessage()), e);
+            throw new LabException(
+                    LabException.Kind.CONFIGURATION, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -73,9 +73,7 @@ abstract class BaseLessonCommand implements Callable<Integer> {
         return new LessonPrinter(session());
     }
 
-    /**
- * The state of the running lesson, freshly evaluated.
- */
+    /** The state of the running lesson, freshly evaluated. */
     static LessonSession currentState(LessonController runner) throws InterruptedException {
         return runner.checker()
                 .check()
@@ -92,9 +90,7 @@ abstract class BaseLessonCommand implements Callable<Integer> {
                 .orElseGet(() -> BuiltInLessons.of(session().context().programLocator()));
     }
 
-    /**
- * The folder or pack that the argument names; empty for a built-in lesson.
- */
+    /** The folder or pack that the argument names; empty for a built-in lesson. */
     final Optional<Path> origin(String arg) {
         var builtIn = catalog(Optional.empty());
         if (builtIn.find(arg).isPresent()) {
@@ -137,9 +133,7 @@ abstract class BaseLessonCommand implements Callable<Integer> {
                 .replaceFirst("[^a-z].*", "");
     }
 
-    /**
- * The learner's progress as JSON.
- */
+    /** The learner's progress as JSON. */
     static String json(LessonSession state) {
         var all = new LinkedHashMap<String, Object>();
         all.put("lesson", state.lesson().name());
@@ -154,9 +148,7 @@ abstract class BaseLessonCommand implements Callable<Integer> {
         return Json.write(all);
     }
 
-    /**
- * The option of commands that create a lab.
- */
+    /** The option of commands that create a lab. */
     static final class ReplaceOption {
         @Option(
                 names = "--replace",

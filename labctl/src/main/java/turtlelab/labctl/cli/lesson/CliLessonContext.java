@@ -10,9 +10,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import turtlelab.join.base.Clock;
-import turtlelab.join.base.StdStreams;
-import turtlelab.labctl.cli.open.LabOptions;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.StdStreams;
+import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
@@ -20,9 +20,7 @@ import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.lesson.LessonHost;
 import turtlelab.labctl.render.Terminal;
 
-/**
- * An adapter that gives lessons access to this run of labctl.
- */
+/** An adapter that gives lessons access to this run of labctl. */
 final class CliLessonContext implements LessonHost {
     private final LabOptions options;
     private final LabFolder folder;
@@ -48,9 +46,7 @@ final class CliLessonContext implements LessonHost {
         return options.session().context().time();
     }
 
-    /**
- * Cached while the lab's record is unchanged, to reuse its connections.
- */
+    /** Cached while the lab's record is unchanged, to reuse its connections. */
     @Override
     public Optional<LiveLab> existingLab() {
         var recorded = folder.recorded();
@@ -77,9 +73,7 @@ final class CliLessonContext implements LessonHost {
         return runIn(Objects.requireNonNull(folder.path().getParent()), args, input);
     }
 
-    /**
- * Runs a command in this folder, without the learner's ETCDCTL variables.
- */
+    /** Runs a command in this folder, without the learner's ETCDCTL variables. */
     CommandResult runIn(Path where, List<String> args, String input) {
         var output = new ByteArrayOutputStream();
         var print = new PrintStream(output, true, UTF_8);

@@ -2,7 +2,7 @@ package turtlelab.labctl.cli.lesson;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import turtlelab.labctl.cli.open.ExitCodes;
+import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.lesson.LessonController;
 
 /** {@code labctl lesson check}. */
@@ -12,7 +12,9 @@ import turtlelab.labctl.lesson.LessonController;
         description = "Exits with 0 when it is done, else with 7.",
         footer = {"%nExamples:", "  labctl lesson check", "  labctl lesson check --all"})
 final class LessonCheckCommand extends BaseLessonCommand {
-    @Option(names = "--all", description = "Show everything that is missing, not only the first item.")
+    @Option(
+            names = "--all",
+            description = "Show everything that is missing, not only the first item.")
     private boolean all;
 
     @Option(names = "--json", description = "Print JSON.")

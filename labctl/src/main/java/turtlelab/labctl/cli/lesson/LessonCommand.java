@@ -2,7 +2,7 @@ package turtlelab.labctl.cli.lesson;
 
 import java.util.Optional;
 import picocli.CommandLine.Command;
-import turtlelab.labctl.cli.open.ExitCodes;
+import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.lesson.LessonController;
 
 /** {@code labctl lesson}. */
@@ -10,7 +10,8 @@ import turtlelab.labctl.lesson.LessonController;
         name = "lesson",
         header = "Learn on a real cluster: fifteen lessons that check what you did.",
         description = {
-            "A lesson creates its own lab, tells you what to try, and checks the cluster and the labctl and etcdctl commands that you ran.",
+            "A lesson creates its own lab, tells you what to try, and checks the cluster and the"
+                    + " labctl and etcdctl commands that you ran.",
             "Without a subcommand it shows the current step."
         },
         synopsisSubcommandLabel = "[COMMAND]",
@@ -47,7 +48,8 @@ public final class LessonCommand extends BaseLessonCommand {
                     catalog(Optional.empty()).names().stream()
                             .filter(it -> !finished.contains(it))
                             .findFirst();
-            printer().print(
+            printer()
+                    .print(
                             "No lesson runs here. "
                                     + next.map("Begin with `labctl lesson start %s`. "::formatted)
                                             .orElse("")

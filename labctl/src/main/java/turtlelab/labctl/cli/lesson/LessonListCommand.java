@@ -8,8 +8,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.format.RawLesson;
-import turtlelab.join.base.Json;
-import turtlelab.labctl.cli.open.ExitCodes;
+import turtlelab.common.base.Json;
+import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.render.TerminalTable;
 
 /** {@code labctl lesson list}. */
@@ -27,9 +27,7 @@ final class LessonListCommand extends BaseLessonCommand {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    /**
- * A lesson and the learner's progress in it.
- */
+    /** A lesson and the learner's progress in it. */
     record Row(String name, String title, String goal, int minutes, String after, String state) {}
 
     @Override
@@ -46,7 +44,8 @@ final class LessonListCommand extends BaseLessonCommand {
             table.row("" + (i + 1), row.name(), "" + row.minutes(), row.state(), row.title());
         }
         table.lines(session().terminal().width()).forEach(printer()::line);
-        context().showProgress(
+        context()
+                .showProgress(
                         "Begin one with `labctl lesson start %sLESSON`."
                                 .formatted(pack == null ? "" : pack + " "));
         return ExitCodes.OK;

@@ -2,8 +2,8 @@ package turtlelab.labctl.cli.lesson;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import turtlelab.classroom.lesson.progress.LessonProgress;
-import turtlelab.labctl.cli.open.ExitCodes;
+import turtlelab.classroom.lesson.LessonProgress;
+import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.lesson.LessonController;
 
 /** {@code labctl lesson next}. */
@@ -11,7 +11,8 @@ import turtlelab.labctl.lesson.LessonController;
         name = "next",
         header = "Go on to the next step, or to the next lesson.",
         description =
-                "If the step is not done, it shows what is missing and exits with 7. Run it again to skip the step.",
+                "If the step is not done, it shows what is missing and exits with 7. Run it again"
+                        + " to skip the step.",
         footer = {"%nExample:", "  labctl lesson next"})
 final class LessonNextCommand extends BaseLessonCommand {
     @Mixin private final ReplaceOption replace = new ReplaceOption();
@@ -22,7 +23,11 @@ final class LessonNextCommand extends BaseLessonCommand {
         var state = currentState(runner);
         var progress = state.progress();
         if (!progress.met() && !progress.here().told()) {
-            printer().print(LessonPrinter.position(runner.checker().update(state, LessonProgress::told)) + ". Not yet:");
+            printer()
+                    .print(
+                            LessonPrinter.position(
+                                            runner.checker().update(state, LessonProgress::told))
+                                    + ". Not yet:");
             printer().print("  ", state.unmet().getFirst());
             printer().print("To skip this step, run `labctl lesson next` again.");
             return ExitCodes.CHECK_FAILED;
@@ -46,7 +51,8 @@ final class LessonNextCommand extends BaseLessonCommand {
         if (next.isPresent()) {
             return begin(next.get(), origin, replace.enabled);
         }
-        printer().print(
+        printer()
+                .print(
                         "That was the last lesson. `labctl lesson list` shows what you have"
                                 + " finished; `labctl lesson stop` takes the lab down.");
         return ExitCodes.OK;

@@ -5,10 +5,10 @@ import java.nio.file.Files;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
-import turtlelab.classroom.lesson.format.LessonPack;
 import turtlelab.classroom.lesson.format.LessonCatalog;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.OptionValues;
+import turtlelab.classroom.lesson.format.LessonPack;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.OptionValues;
 
 /** {@code labctl lesson pack}. */
 @Command(
@@ -30,7 +30,8 @@ final class LessonPackCommand extends BaseLessonCommand {
     @Override
     int execute() throws IOException {
         if (!pack.endsWith(".zip")) {
-            throw OptionValues.invalid(pack + ": the first argument must be the pack, ending in .zip");
+            throw OptionValues.invalid(
+                    pack + ": the first argument must be the pack, ending in .zip");
         }
         var here = session().folder();
         var catalog =

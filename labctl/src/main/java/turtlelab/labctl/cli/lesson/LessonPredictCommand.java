@@ -2,15 +2,16 @@ package turtlelab.labctl.cli.lesson;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.OptionValues;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lesson.LessonController;
 
 /** {@code labctl lesson predict}. */
 @Command(
         name = "predict",
         header = "Say what you expect, before you try it.",
-        description = "The answer is shown when the step is done. Your guess is not scored or shared.",
+        description =
+                "The answer is shown when the step is done. Your guess is not scored or shared.",
         footer = {"%nExample:", "  labctl lesson predict 2"})
 final class LessonPredictCommand extends BaseLessonCommand {
     @Parameters(paramLabel = "N", description = "The number of your answer.")
@@ -23,7 +24,9 @@ final class LessonPredictCommand extends BaseLessonCommand {
         var answers =
                 state.prediction()
                         .orElseThrow(
-                                () -> OptionValues.invalid("this step has no question: see `labctl lesson`"))
+                                () ->
+                                        OptionValues.invalid(
+                                                "this step has no question: see `labctl lesson`"))
                         .answers();
         if (number < 1 || number > answers.size()) {
             throw OptionValues.invalid(
@@ -33,7 +36,8 @@ final class LessonPredictCommand extends BaseLessonCommand {
         if (updated.progress().met()) {
             printer().completed(updated);
         } else {
-            printer().print(
+            printer()
+                    .print(
                             "You expect: %s. Now try it, then `labctl lesson check`."
                                     .formatted(answers.get(number - 1)));
         }

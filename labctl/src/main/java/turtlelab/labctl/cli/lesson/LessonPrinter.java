@@ -2,20 +2,16 @@ package turtlelab.labctl.cli.lesson;
 
 import java.util.Optional;
 import turtlelab.classroom.event.LabEvent;
-import turtlelab.join.text.Printable;
-import turtlelab.labctl.cli.open.CliSession;
-import turtlelab.labctl.lesson.ProgressStore;
+import turtlelab.common.text.Printable;
+import turtlelab.labctl.cli.support.CliSession;
 import turtlelab.labctl.lesson.LessonSession;
+import turtlelab.labctl.lesson.ProgressStore;
 
-/**
- * A printer of lessons for the terminal. Each output ends with the command to type next.
- */
+/** A printer of lessons for the terminal. Each output ends with the command to type next. */
 record LessonPrinter(CliSession session) {
     private static final int MAX_WIDTH = 88;
 
-    /**
- * Prints the step, with the hints requested so far.
- */
+    /** Prints the step, with the hints requested so far. */
     void show(LessonSession state) {
         var lesson = state.lesson();
         var progress = state.progress();
@@ -46,10 +42,7 @@ record LessonPrinter(CliSession session) {
         var progress = state.progress();
         return "%s, step %d of %d: %s"
                 .formatted(
-                        progress.lesson(),
-                        progress.step(),
-                        progress.steps(),
-                        state.step().name());
+                        progress.lesson(), progress.step(), progress.steps(), state.step().name());
     }
 
     private void printQuestion(LabEvent.Prediction prediction) {
@@ -64,28 +57,24 @@ record LessonPrinter(CliSession session) {
         }
     }
 
-    /**
- * Prints the outcome of a completed step, and how to continue.
- */
+    /** Prints the outcome of a completed step, and how to continue. */
     void completed(LessonSession state) {
         outcome(state);
         line("");
         print("Go on with `labctl lesson next`.");
     }
 
-    /**
- * Prints only the outcome of a completed step.
- */
+    /** Prints only the outcome of a completed step. */
     void outcome(LessonSession state) {
         print(
                 position(state)
-                        + (state.isRecorded()
-                                ? ". Recorded: there is no etcd here."
-                                : ". Done."));
+                        + (state.isRecorded() ? ". Recorded: there is no etcd here." : ". Done."));
         state.prediction().ifPresent(this::printAnswer);
         if (state.progress().isFinished()) {
             line("");
-            print("You have finished this lesson. " + state.placeholders().expand(state.lesson().why()));
+            print(
+                    "You have finished this lesson. "
+                            + state.placeholders().expand(state.lesson().why()));
         }
     }
 
@@ -106,9 +95,7 @@ record LessonPrinter(CliSession session) {
         print("Answer: ", "%s%s. %s".formatted(right, guess, prediction.because().orElse("")));
     }
 
-    /**
- * Prints the teacher's messages, each sanitized to one line.
- */
+    /** Prints the teacher's messages, each sanitized to one line. */
     void notice(String text) {
         for (var message : text.split(ProgressStore.NOTICE_SEPARATOR, -1)) {
             print("Your teacher says: ", Printable.line(message, " "));

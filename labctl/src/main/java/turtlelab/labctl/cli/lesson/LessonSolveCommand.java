@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import turtlelab.classroom.lesson.progress.LessonProgress;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.OptionValues;
+import turtlelab.classroom.lesson.LessonProgress;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lesson.LessonController;
 
 /** {@code labctl lesson solve}. */
@@ -38,7 +38,8 @@ final class LessonSolveCommand extends BaseLessonCommand {
             return ExitCodes.OK;
         }
         Stream.concat(failures.stream(), state.unmet().stream()).forEach(context()::showProgress);
-        context().showProgress(
+        context()
+                .showProgress(
                         "The lab is not as the solution expects: `labctl lesson reset` puts it"
                                 + " right.");
         return ExitCodes.CHECK_FAILED;

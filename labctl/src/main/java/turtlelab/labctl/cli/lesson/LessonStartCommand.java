@@ -4,14 +4,15 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import turtlelab.labctl.cli.open.OptionValues;
+import turtlelab.labctl.cli.support.OptionValues;
 
 /** {@code labctl lesson start}. */
 @Command(
         name = "start",
         header = "Begin a lesson: create its lab, and show its first step.",
         description =
-                "Its lab replaces the existing one. A lab with keys that no lesson created is left alone unless you pass --replace.",
+                "Its lab replaces the existing one. A lab with keys that no lesson created is left"
+                        + " alone unless you pass --replace.",
         footer = {
             "%nExamples:",
             "  labctl lesson start first-cluster",
@@ -40,7 +41,8 @@ final class LessonStartCommand extends BaseLessonCommand {
         var origin = origin(source);
         var catalog = catalog(origin);
         if (origin.isEmpty() && name != null) {
-            throw OptionValues.invalid("'%s' is a lesson, not a pack: name one lesson".formatted(source));
+            throw OptionValues.invalid(
+                    "'%s' is a lesson, not a pack: name one lesson".formatted(source));
         }
         var wanted = origin.isEmpty() ? source : name;
         var rawLesson =
@@ -48,11 +50,16 @@ final class LessonStartCommand extends BaseLessonCommand {
                         ? catalog.sources().getFirst()
                         : catalog.find(wanted).orElseThrow(() -> unknown(wanted, catalog));
         int exit = begin(rawLesson, origin, replace.enabled);
-        rawLesson.parse()
+        rawLesson
+                .parse()
                 .after()
                 .filter(it -> !store().finished().contains(it))
                 .ifPresent(
-                        it -> printer().print("(This lesson builds on the lesson %s.)".formatted(it)));
+                        it ->
+                                printer()
+                                        .print(
+                                                "(This lesson builds on the lesson %s.)"
+                                                        .formatted(it)));
         return exit;
     }
 }

@@ -1,7 +1,7 @@
 package turtlelab.labctl.cli.lesson;
 
 import picocli.CommandLine.Command;
-import turtlelab.labctl.cli.open.ExitCodes;
+import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.lesson.LessonController;
 
 /** {@code labctl lesson stop}. */
@@ -15,7 +15,10 @@ final class LessonStopCommand extends BaseLessonCommand {
     int execute() throws InterruptedException {
         new LessonController(context()).stop();
         store().dropNotice();
-        printer().print("No lesson runs any more. `labctl lesson list` shows how far you have come.");
+        printer()
+                .print(
+                        "No lesson runs any more. `labctl lesson list` shows how far you have"
+                                + " come.");
         return ExitCodes.OK;
     }
 }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.drivers.exec.CtrlCHandler;
 import turtlelab.drivers.exec.FileTree;
-import turtlelab.labctl.cli.open.ExitCodes;
+import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lesson.LessonVerifier;
 
@@ -21,7 +21,9 @@ import turtlelab.labctl.lesson.LessonVerifier;
         name = "test",
         header = "Test lessons: each step fails before its solution, and passes after it.",
         description =
-                "Runs each lesson to its end, resets it, and checks that its first step fails again. It uses a temporary folder, so your progress is kept; if a lab is running, use --seat. Exits with 7 when a lesson fails.",
+                "Runs each lesson to its end, resets it, and checks that its first step fails"
+                    + " again. It uses a temporary folder, so your progress is kept; if a lab is"
+                    + " running, use --seat. Exits with 7 when a lesson fails.",
         footer = {
             "%nExamples:",
             "  labctl lesson test",
@@ -37,9 +39,7 @@ final class LessonTestCommand extends BaseLessonCommand {
     @Option(names = "--verbose", description = "Show all that a learner would see.")
     private boolean verbose;
 
-    /**
- * A lesson, and the arguments that start it.
- */
+    /** A lesson, and the arguments that start it. */
     private record Candidate(Lesson lesson, List<String> args) {}
 
     @Override
@@ -51,7 +51,8 @@ final class LessonTestCommand extends BaseLessonCommand {
             failed += passes(candidate) ? 0 : 1;
         }
         if (candidates.size() > 1) {
-            printer().line(
+            printer()
+                    .line(
                             "%d of %d lessons passed."
                                     .formatted(candidates.size() - failed, candidates.size()));
         }
@@ -62,7 +63,8 @@ final class LessonTestCommand extends BaseLessonCommand {
         var origin = origin(source);
         var catalog = catalog(origin);
         return origin.isEmpty()
-                ? catalog.find(source).stream().map(it -> new Candidate(it.parse(), List.of(it.name())))
+                ? catalog.find(source).stream()
+                        .map(it -> new Candidate(it.parse(), List.of(it.name())))
                 : catalog.sources().stream()
                         .map(
                                 it ->
@@ -84,7 +86,8 @@ final class LessonTestCommand extends BaseLessonCommand {
                         stage -> context.showProgress(name + ": " + stage));
         Optional<String> failure;
         try (var _ =
-                CtrlCHandler.interruptsThisThread(() -> context.showProgress("labctl: interrupted. Cleaning up."))) {
+                CtrlCHandler.interruptsThisThread(
+                        () -> context.showProgress("labctl: interrupted. Cleaning up."))) {
             try {
                 failure = tester.findDefect(candidate.lesson(), candidate.args());
             } finally {
@@ -92,7 +95,10 @@ final class LessonTestCommand extends BaseLessonCommand {
             }
         }
         long seconds = context.time().since(began).toSeconds();
-        printer().line("%s %s (%d s)".formatted(failure.isEmpty() ? "ok    " : "FAILED", name, seconds));
+        printer()
+                .line(
+                        "%s %s (%d s)"
+                                .formatted(failure.isEmpty() ? "ok    " : "FAILED", name, seconds));
         failure.ifPresent(it -> printer().line(it.indent(2).stripTrailing()));
         return failure.isEmpty();
     }
@@ -104,7 +110,9 @@ final class LessonTestCommand extends BaseLessonCommand {
         if (stopped.exit() == 0 && down.exit() == 0) {
             FileTree.remove(folder);
         } else {
-            context().showProgress("Cleanup is incomplete: run `labctl down --lab %s`.".formatted(folder));
+            context()
+                    .showProgress(
+                            "Cleanup is incomplete: run `labctl down --lab %s`.".formatted(folder));
         }
         if (interrupted) {
             throw new InterruptedException();

@@ -4,17 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/**
- * A formatter that wraps lesson Markdown for a terminal, but never inside a command.
- */
+/** A formatter that wraps lesson Markdown for a terminal, but never inside a command. */
 record MarkdownWrapper(int width) {
     private static final Pattern WORD = Pattern.compile("(?:`[^`]*`|\\S)+");
     private static final Pattern ITEM = Pattern.compile("(?s)([*-]|[0-9]+\\.) (.*)");
     private static final Pattern COMMAND = Pattern.compile("`([^`]*)`");
 
-    /**
- * The wrapped lines; a list item that is one command gets its own line, ready to copy.
- */
+    /** The wrapped lines; a list item that is one command gets its own line, ready to copy. */
     List<String> of(String text) {
         var lines = new ArrayList<String>();
         for (var paragraph : text.strip().split("\n\\s*\n", -1)) {
@@ -39,9 +35,7 @@ record MarkdownWrapper(int width) {
                 : wrapped("  " + item.group(1) + " ", item.group(2));
     }
 
-    /**
- * Wraps the text after the prefix, with a hanging indent.
- */
+    /** Wraps the text after the prefix, with a hanging indent. */
     List<String> wrapped(String prefix, String text) {
         var lines = new ArrayList<String>();
         var line = new StringBuilder(prefix);

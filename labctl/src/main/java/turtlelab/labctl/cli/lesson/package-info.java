@@ -1,6 +1,4 @@
-/**
- * The subcommands of {@code labctl lesson}.
- */
+/** The subcommands of {@code labctl lesson}. */
 @NullMarked
 package turtlelab.labctl.cli.lesson;
 

@@ -3,18 +3,16 @@ package turtlelab.labctl.cli.room;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import turtlelab.classroom.room.message.SeatMessage;
-import turtlelab.classroom.room.teacher.TeacherCommand;
 import turtlelab.classroom.room.teacher.RoomFolder;
+import turtlelab.classroom.room.teacher.TeacherCommand;
 import turtlelab.classroom.web.WebException;
+import turtlelab.common.base.Clock;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.base.Clock;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.OptionValues;
-import turtlelab.labctl.cli.open.LabOptions;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.OptionValues;
 
-/**
- * The base class of the room commands: finds their folder, and maps rejections to errors.
- */
+/** The base class of the room commands: finds their folder, and maps rejections to errors. */
 abstract class BaseRoomCommand implements Callable<Integer> {
     @Mixin final LabOptions options = new LabOptions();
 
@@ -26,7 +24,8 @@ abstract class BaseRoomCommand implements Callable<Integer> {
             run();
             return ExitCodes.OK;
         } catch (WebException webException) {
-            throw new LabException(kind(webException.status()), webException.reason(), webException);
+            throw new LabException(
+                    kind(webException.status()), webException.reason(), webException);
         }
     }
 
@@ -51,9 +50,7 @@ abstract class BaseRoomCommand implements Callable<Integer> {
         return agent().room();
     }
 
-    /**
- * Sends the teacher's command to the room that is open here.
- */
+    /** Sends the teacher's command to the room that is open here. */
     final TeacherCommand.Done send(TeacherCommand command) {
         return room().send(command, TeacherCommand.Done.class).orElseThrow(this::closed);
     }
@@ -65,9 +62,7 @@ abstract class BaseRoomCommand implements Callable<Integer> {
                         .formatted(options.folder().path().getParent()));
     }
 
-    /**
- * Validates a single seat number; 0 would select all seats.
- */
+    /** Validates a single seat number; 0 would select all seats. */
     static int oneSeat(String flag, int number) {
         OptionValues.atLeast(1, flag, number);
         return number;

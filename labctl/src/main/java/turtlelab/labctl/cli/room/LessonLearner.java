@@ -4,16 +4,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import turtlelab.classroom.lesson.progress.LessonProgress;
+import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.room.learner.RoomLearner;
 import turtlelab.classroom.room.message.SeatMessage;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.LabOptions;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.lesson.ProgressStore;
 
-/**
- * An adapter that exposes this lab's lesson progress to a room.
- */
+/** An adapter that exposes this lab's lesson progress to a room. */
 final class LessonLearner implements RoomLearner {
     private static final int MAX_NOTICES = 3;
 
@@ -30,7 +28,9 @@ final class LessonLearner implements RoomLearner {
         var version =
                 Objects.requireNonNullElse(
                         getClass().getPackage().getImplementationVersion(), "development");
-        return store.progress().map(it -> progress(it, version)).orElse(SeatMessage.At.nothing(version));
+        return store.progress()
+                .map(it -> progress(it, version))
+                .orElse(SeatMessage.At.nothing(version));
     }
 
     private static SeatMessage.At progress(LessonProgress it, String version) {
@@ -45,13 +45,13 @@ final class LessonLearner implements RoomLearner {
                 version);
     }
 
-    /**
- * Appends the message to the latest unread ones.
- */
+    /** Appends the message to the latest unread ones. */
     @Override
     public synchronized void show(String line) {
         var lines = new ArrayList<String>();
-        store.notice().ifPresent(it -> lines.addAll(List.of(it.split(ProgressStore.NOTICE_SEPARATOR, -1))));
+        store.notice()
+                .ifPresent(
+                        it -> lines.addAll(List.of(it.split(ProgressStore.NOTICE_SEPARATOR, -1))));
         lines.remove(line);
         lines.add(line);
         var latest = lines.subList(Math.max(0, lines.size() - MAX_NOTICES), lines.size());

@@ -13,18 +13,19 @@ import java.util.Set;
 import turtlelab.classroom.room.learner.RoomMembership;
 import turtlelab.classroom.room.learner.SeatFolder;
 import turtlelab.classroom.room.teacher.RoomFolder;
-import turtlelab.drivers.exec.LabException;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.Deadline;
 import turtlelab.drivers.exec.FileTree;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.local.DetachedProcess;
-import turtlelab.join.base.Clock;
-import turtlelab.join.base.Deadline;
-import turtlelab.labctl.cli.open.ErrorPrinter;
-import turtlelab.labctl.cli.open.LabOptions;
+import turtlelab.labctl.cli.support.ErrorPrinter;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.lab.ChildJvm;
 import turtlelab.labctl.lab.LabFolder;
-import turtlelab.labctl.lab.background.ChildJvm;
 
 /**
- * The background process that keeps a learner's seat up to date. Its files are in {@code .lab-room}, beside the lab's own folder, since a seat outlives {@code down}.
+ * The background process that keeps a learner's seat up to date. Its files are in {@code
+ * .lab-room}, beside the lab's own folder, since a seat outlives {@code down}.
  */
 public final class RoomAgent {
     private static final String MAIN = "turtlelab.labctl.cli.Labctl";
@@ -40,9 +41,11 @@ public final class RoomAgent {
     }
 
     /**
- * A hook that runs after a command. {@code down} must leave nothing running, so it stops the agent; the next lab or lesson restarts it. A room error never fails the command.
- * @param isTopLevel whether the user ran the command; a lesson's own {@code down} stops nothing
- */
+     * A hook that runs after a command. {@code down} must leave nothing running, so it stops the
+     * agent; the next lab or lesson restarts it. A room error never fails the command.
+     *
+     * @param isTopLevel whether the user ran the command; a lesson's own {@code down} stops nothing
+     */
     public static void afterCommand(String command, boolean isTopLevel, LabOptions options) {
         if (!HOOKED_COMMANDS.contains(command) || (command.equals("down") && !isTopLevel)) {
             return;
@@ -69,7 +72,9 @@ public final class RoomAgent {
     }
 
     private String reminder(RoomMembership membership) {
-        return seat().unreachableSince().map(SharingNotices::unreachable).orElse(SharingNotices.reminder(membership));
+        return seat().unreachableSince()
+                .map(SharingNotices::unreachable)
+                .orElse(SharingNotices.reminder(membership));
     }
 
     RoomFolder room() {
@@ -80,9 +85,7 @@ public final class RoomAgent {
         return new SeatFolder(path.resolve("seat"));
     }
 
-    /**
- * Starts the process if there is a seat and it is not running.
- */
+    /** Starts the process if there is a seat and it is not running. */
     void ensureRunning() {
         var membership = seat().membership();
         if (membership.isEmpty()) {
@@ -102,9 +105,7 @@ public final class RoomAgent {
         return process().process().isPresent();
     }
 
-    /**
- * Kills the process, unless it is the current one, which is about to exit.
- */
+    /** Kills the process, unless it is the current one, which is about to exit. */
     void stop() {
         process()
                 .process()
@@ -116,15 +117,14 @@ public final class RoomAgent {
     private void kill(ProcessHandle running) {
         running.destroyForcibly();
         try {
-            Deadline.in(STOP_TIMEOUT, Clock.SYSTEM).await(Duration.ofMillis(10), () -> !isRunning());
+            Deadline.in(STOP_TIMEOUT, Clock.SYSTEM)
+                    .await(Duration.ofMillis(10), () -> !isRunning());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /**
- * Stops the process, and deletes the seat's files.
- */
+    /** Stops the process, and deletes the seat's files. */
     void removeSeat() {
         stop();
         FileTree.remove(seat().path());

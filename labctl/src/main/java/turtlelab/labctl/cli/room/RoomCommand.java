@@ -7,7 +7,7 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import turtlelab.classroom.room.learner.RoomMembership;
-import turtlelab.join.base.Json;
+import turtlelab.common.base.Json;
 import turtlelab.labctl.lesson.ProgressStore;
 
 /** {@code labctl room}. */
@@ -15,7 +15,8 @@ import turtlelab.labctl.lesson.ProgressStore;
         name = "room",
         header = "Let a teacher see who is at which lesson, and who is stuck.",
         description =
-                "Without a subcommand it shows whether you are in a room, and what you share. Learners use join, help and leave; the teacher uses the others.",
+                "Without a subcommand it shows whether you are in a room, and what you share."
+                        + " Learners use join, help and leave; the teacher uses the others.",
         synopsisSubcommandLabel = "[COMMAND]",
         subcommands = {
             RoomJoinCommand.class,
@@ -59,7 +60,8 @@ public final class RoomCommand extends BaseRoomCommand {
         }
     }
 
-    private Map<String, Object> facts(Optional<RoomMembership> membership, Optional<Instant> silentSince) {
+    private Map<String, Object> facts(
+            Optional<RoomMembership> membership, Optional<Instant> silentSince) {
         var facts = new LinkedHashMap<String, Object>();
         facts.put("joined", membership.isPresent());
         membership.ifPresent(

@@ -6,9 +6,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.classroom.room.message.SeatMessage;
+import turtlelab.common.base.IoErrors;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.base.IoErrors;
-import turtlelab.labctl.cli.open.OptionValues;
+import turtlelab.labctl.cli.support.OptionValues;
 
 /** {@code labctl room help}. */
 @Command(

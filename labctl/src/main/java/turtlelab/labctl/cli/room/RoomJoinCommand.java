@@ -5,20 +5,22 @@ import java.time.Instant;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import turtlelab.classroom.room.learner.SeatClient;
 import turtlelab.classroom.room.learner.RoomMembership;
+import turtlelab.classroom.room.learner.SeatClient;
+import turtlelab.classroom.room.message.RoomAddress;
 import turtlelab.classroom.room.message.RoomTransport;
 import turtlelab.classroom.room.message.SeatMessage;
-import turtlelab.classroom.room.message.RoomAddress;
+import turtlelab.common.base.IoErrors;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.base.IoErrors;
 
 /** {@code labctl room join}. */
 @Command(
         name = "join",
         header = "Take a seat in a teacher's room, and share your lesson and step.",
         description =
-                "Runs in the background until `labctl room leave`, for 12 hours at most. It opens no port, and your lab does not depend on the room. Join again to change your name or what you allow; you keep your seat.",
+                "Runs in the background until `labctl room leave`, for 12 hours at most. It opens"
+                        + " no port, and your lab does not depend on the room. Join again to change"
+                        + " your name or what you allow; you keep your seat.",
         footer = {
             "%nExamples:",
             "  labctl room join 192.168.1.20 --code K7M-2QX --name Ada",
@@ -70,7 +72,9 @@ final class RoomJoinCommand extends BaseRoomCommand {
         var agent = agent();
         var before = agent.seat().membership();
         var sameRoom = before.filter(it -> it.address().equals(room.toString()));
-        var client = sameRoom.map(RoomMembership::client).orElse(new SeatClient(RoomTransport.to(room), ""));
+        var client =
+                sameRoom.map(RoomMembership::client)
+                        .orElse(new SeatClient(RoomTransport.to(room), ""));
         var ticket = client.join(join);
         if (before.isPresent() && sameRoom.isEmpty()) {
             var _ = before.get().leave(new SeatMessage.Leave(""), time());

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import turtlelab.classroom.room.roll.RoomRoster;
+import turtlelab.classroom.room.roster.RoomRoster;
 import turtlelab.classroom.room.teacher.TeacherCommand;
 
 /** {@code labctl room say}. */

@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import turtlelab.classroom.room.message.RoomAddress;
-import turtlelab.classroom.room.roll.RoomRoster;
-import turtlelab.classroom.room.roll.RosterStore;
-import turtlelab.classroom.room.teacher.TeacherCommand;
+import turtlelab.classroom.room.roster.RoomRoster;
+import turtlelab.classroom.room.roster.RosterStore;
 import turtlelab.classroom.room.teacher.RoomServer;
+import turtlelab.classroom.room.teacher.TeacherCommand;
 import turtlelab.drivers.exec.CtrlCHandler;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.cli.open.OptionValues;
+import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.view.BrowserOpener;
 
 /** {@code labctl room serve}. */
@@ -21,7 +21,8 @@ import turtlelab.labctl.cli.view.BrowserOpener;
         name = "serve",
         header = "Open a room, and see on a page who is at which lesson.",
         description =
-                "Runs until Ctrl-C, or until it has been idle for an hour. Seats and the join code survive a restart, in .lab-room/room.jsonl, for 24 hours.",
+                "Runs until Ctrl-C, or until it has been idle for an hour. Seats and the join code"
+                        + " survive a restart, in .lab-room/room.jsonl, for 24 hours.",
         footer = {
             "%nExamples:",
             "  labctl room serve --listen 192.168.1.20",
@@ -53,7 +54,9 @@ final class RoomServeCommand extends BaseRoomCommand {
         var store = forget ? RosterStore.none() : room().store();
         var plans = LessonPlans.plans(options.session());
         var roster = new RoomRoster(store, plans, InstantSource.system(), new SecureRandom());
-        try (var _ = CtrlCHandler.interruptsThisThread(() -> printErr("Closing the room. All labs keep running."));
+        try (var _ =
+                        CtrlCHandler.interruptsThisThread(
+                                () -> printErr("Closing the room. All labs keep running."));
                 var _ = (Cleanup) agent()::removeIfEmpty;
                 var server = open(address, roster);
                 var browser = new BrowserOpener(options.session())) {
@@ -99,7 +102,8 @@ final class RoomServeCommand extends BaseRoomCommand {
         try {
             return RoomServer.open(address, roster, room(), time());
         } catch (IOException e) {
-            throw new LabException(LabException.Kind.UNAVAILABLE, String.valueOf(e.getMessage()), e);
+            throw new LabException(
+                    LabException.Kind.UNAVAILABLE, String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -107,13 +111,20 @@ final class RoomServeCommand extends BaseRoomCommand {
         print(invitation(server.address().toString(), roster.code()));
         print("Your own page: " + server.page());
         if (server.address().host().isLoopbackAddress()) {
-            printErr("Only this machine can join. For others use --listen ADDRESS" + addressHint() + ".");
+            printErr(
+                    "Only this machine can join. For others use --listen ADDRESS"
+                            + addressHint()
+                            + ".");
         } else {
-            printErr("Traffic is not encrypted: anyone on this network can read names, lessons and");
+            printErr(
+                    "Traffic is not encrypted: anyone on this network can read names, lessons and");
             printErr("messages, and impersonate a seat. Open your page on this machine only.");
         }
         if (!roster.rows().isEmpty()) {
-            printErr("The room remembers " + seats(roster.rows().size()) + "; --forget begins anew.");
+            printErr(
+                    "The room remembers "
+                            + seats(roster.rows().size())
+                            + "; --forget begins anew.");
         }
     }
 }

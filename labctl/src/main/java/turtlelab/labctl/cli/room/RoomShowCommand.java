@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import turtlelab.classroom.room.roll.RosterCsv;
-import turtlelab.classroom.room.roll.RoomRoster;
-import turtlelab.classroom.room.roll.RosterRow;
+import turtlelab.classroom.room.roster.RoomRoster;
+import turtlelab.classroom.room.roster.RosterCsv;
+import turtlelab.classroom.room.roster.RosterRow;
 import turtlelab.classroom.room.teacher.TeacherCommand;
-import turtlelab.join.base.Json;
-import turtlelab.labctl.cli.open.OptionValues;
+import turtlelab.common.base.Json;
+import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.render.TerminalTable;
 
 /** {@code labctl room show}. */
@@ -50,7 +50,9 @@ final class RoomShowCommand extends BaseRoomCommand {
     }
 
     private List<RosterRow> stored() {
-        var roster = new RoomRoster(room().store(), Map.of(), InstantSource.system(), new SecureRandom());
+        var roster =
+                new RoomRoster(
+                        room().store(), Map.of(), InstantSource.system(), new SecureRandom());
         var rows = roster.rows();
         if (rows.isEmpty()) {
             agent().removeIfEmpty();
@@ -65,7 +67,8 @@ final class RoomShowCommand extends BaseRoomCommand {
             return List.of("Nobody has joined yet.");
         }
         var table =
-                new TerminalTable("SEAT", "NAME", "STATE", "LESSON", "STEP", "SINCE", "ATTEMPTS", "HINTS");
+                new TerminalTable(
+                        "SEAT", "NAME", "STATE", "LESSON", "STEP", "SINCE", "ATTEMPTS", "HINTS");
         rows.forEach(row -> table.row(cells(row)));
         return table.lines(options.session().terminal().width());
     }
@@ -84,9 +87,7 @@ final class RoomShowCommand extends BaseRoomCommand {
         return Stream.concat(who, where).toArray(String[]::new);
     }
 
-    /**
- * Details that are too long for a table cell.
- */
+    /** Details that are too long for a table cell. */
     private static Stream<String> remarks(RosterRow row) {
         var hand = "hand up for " + RosterRow.formatSeconds(row.handSeconds());
         var asks = row.question().isEmpty() ? hand : hand + ": " + row.question();

@@ -8,9 +8,7 @@ import java.util.List;
 import turtlelab.classroom.room.learner.RoomMembership;
 import turtlelab.classroom.room.message.RoomText;
 
-/**
- * The messages that tell a learner what is shared with a room.
- */
+/** The messages that tell a learner what is shared with a room. */
 final class SharingNotices {
     private SharingNotices() {}
 

@@ -1,6 +1,4 @@
-/**
- * The subcommands of {@code labctl room}.
- */
+/** The subcommands of {@code labctl room}. */
 @NullMarked
 package turtlelab.labctl.cli.room;
 

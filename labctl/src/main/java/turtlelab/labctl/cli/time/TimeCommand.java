@@ -9,18 +9,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import turtlelab.join.motion.ClockSpeed;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.OptionValues;
-import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.motion.TimeController;
+import turtlelab.common.labclock.ClockSpeed;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.slowmotion.TimeController;
 
 /** {@code labctl time}. */
 @Command(
         name = "time",
         header = "Slow down time on all nodes, or step it manually.",
         description = {
-            "Without an argument it shows the current speed and the held messages. It needs turtled, on the driver local or netns.",
+            "Without an argument it shows the current speed and the held messages. It needs"
+                    + " turtled, on the driver local or netns.",
             "",
             "  normal            normal speed",
             "  0.1x              a tenth of it; messages are delayed",
@@ -50,7 +51,11 @@ public final class TimeCommand implements Callable<Integer> {
     @Parameters(index = "0", arity = "0..1", paramLabel = "ACTION", description = ACTIONS + ".")
     private @Nullable String action;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "NUMBER", description = "The number of a held message.")
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "NUMBER",
+            description = "The number of a held message.")
     private @Nullable String number;
 
     private interface Step {
@@ -82,12 +87,15 @@ public final class TimeCommand implements Callable<Integer> {
             return control -> control.deliverHeld(which);
         }
         if (action.equals("drop") || action.equals("lose")) {
-            long which = number().orElseThrow(() -> OptionValues.invalid("drop which message? " + LIST_HINT));
+            long which =
+                    number().orElseThrow(
+                                    () -> OptionValues.invalid("drop which message? " + LIST_HINT));
             return control -> control.dropHeld(which);
         }
         Step step = action.equals("next") ? TimeController::next : setting(action);
         if (number != null) {
-            throw OptionValues.invalid("time %s takes no number: leave %s out".formatted(action, number));
+            throw OptionValues.invalid(
+                    "time %s takes no number: leave %s out".formatted(action, number));
         }
         return step;
     }
@@ -97,7 +105,10 @@ public final class TimeCommand implements Callable<Integer> {
                 Stream.of(ClockSpeed.values())
                         .filter(it -> it.label().equals(action) || it.toString().equals(action))
                         .findFirst()
-                        .orElseThrow(() -> OptionValues.invalid("time %s: use %s".formatted(action, ACTIONS)));
+                        .orElseThrow(
+                                () ->
+                                        OptionValues.invalid(
+                                                "time %s: use %s".formatted(action, ACTIONS)));
         return control -> {
             control.set(clockSpeed);
             return List.of();
@@ -106,7 +117,8 @@ public final class TimeCommand implements Callable<Integer> {
 
     private Optional<Long> number() {
         if (number != null && !number.matches("[0-9]{1,18}")) {
-            throw OptionValues.invalid("%s is not a message number: %s".formatted(number, LIST_HINT));
+            throw OptionValues.invalid(
+                    "%s is not a message number: %s".formatted(number, LIST_HINT));
         }
         return Optional.ofNullable(number).map(Long::valueOf);
     }

@@ -3,18 +3,20 @@ package turtlelab.labctl.cli.time;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.ArrayList;
 import java.util.List;
-import turtlelab.join.base.Json;
-import turtlelab.join.motion.ClockSpeed;
+import turtlelab.common.base.Json;
+import turtlelab.common.labclock.ClockSpeed;
+import turtlelab.labctl.fault.relay.MessageEvent;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.motion.SlowMotionMessages;
-import turtlelab.labctl.relay.MessageEvent;
 import turtlelab.labctl.render.TerminalTable;
+import turtlelab.labctl.slowmotion.SlowMotionMessages;
 
 /**
  * A formatter of a lab's time mode and held messages, as text or as JSON.
+ *
  * @param happened descriptions of what a step did; empty if no step was taken
  */
-record TimePrinter(LiveLab lab, ClockSpeed clockSpeed, List<String> happened, List<MessageEvent> held) {
+record TimePrinter(
+        LiveLab lab, ClockSpeed clockSpeed, List<String> happened, List<MessageEvent> held) {
 
     private static final int MAX_ROWS = 20;
 
@@ -66,7 +68,10 @@ record TimePrinter(LiveLab lab, ClockSpeed clockSpeed, List<String> happened, Li
                         .put("pace", clockSpeed.toString())
                         .put("rate", clockSpeed.rate())
                         .put("changeable", texts.unsupportedReason().isEmpty())
-                        .put("remark", texts.unsupportedReason().orElseGet(() -> texts.details(clockSpeed)));
+                        .put(
+                                "remark",
+                                texts.unsupportedReason()
+                                        .orElseGet(() -> texts.details(clockSpeed)));
         happened.forEach(json.putArray("happened")::add);
         var messages = json.putArray("held");
         for (var message : held) {

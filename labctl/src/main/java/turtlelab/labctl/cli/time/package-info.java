@@ -1,6 +1,4 @@
-/**
- * The command {@code labctl time}.
- */
+/** The command {@code labctl time}. */
 @NullMarked
 package turtlelab.labctl.cli.time;
 

@@ -7,10 +7,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 import turtlelab.drivers.api.HostTools;
-import turtlelab.labctl.cli.open.CliSession;
+import turtlelab.labctl.cli.support.CliSession;
 
 /**
- * An opener of pages in the user's browser. The URL is passed in a file that only the user can read, since command-line arguments, and so the token, are visible to all local users.
+ * An opener of pages in the user's browser. The URL is passed in a file that only the user can
+ * read, since command-line arguments, and so the token, are visible to all local users.
  */
 public final class BrowserOpener implements AutoCloseable {
     private static final String REDIRECT_PAGE =
@@ -24,9 +25,7 @@ public final class BrowserOpener implements AutoCloseable {
         this.session = session;
     }
 
-    /**
- * Returns whether a browser was launched.
- */
+    /** Returns whether a browser was launched. */
     public boolean open(URI page) {
         var opener = opener();
         if (opener.isEmpty() || !session.terminal().live()) {

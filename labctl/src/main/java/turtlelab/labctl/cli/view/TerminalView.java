@@ -12,18 +12,19 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.EventJson;
+import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.TimedEvent;
 import turtlelab.classroom.journal.EventJournal;
-import turtlelab.classroom.picture.ViewTable;
-import turtlelab.join.text.Printable;
-import turtlelab.labctl.cli.open.CliSession;
-import turtlelab.labctl.render.TerminalTable;
+import turtlelab.classroom.state.ViewTable;
+import turtlelab.common.text.Printable;
+import turtlelab.labctl.cli.support.CliSession;
 import turtlelab.labctl.render.Terminal;
+import turtlelab.labctl.render.TerminalTable;
 
 /**
- * A live view for the terminal: a table that is redrawn in place, or one line per event if the output is not a terminal.
+ * A live view for the terminal: a table that is redrawn in place, or one line per event if the
+ * output is not a terminal.
  */
 final class TerminalView {
     private static final int MAX_EVENTS = 8;
@@ -43,9 +44,7 @@ final class TerminalView {
         this.json = json;
     }
 
-    /**
- * Runs until the view session is over, or stdout is closed.
- */
+    /** Runs until the view session is over, or stdout is closed. */
     void show(ViewSession view) throws InterruptedException {
         var out = session.streams().out();
         for (long last = 0; !view.isOver() && !out.checkError(); ) {
@@ -81,9 +80,7 @@ final class TerminalView {
                 .collect(Collectors.joining("", HOME, CLEAR_BELOW));
     }
 
-    /**
- * Without a table, the cluster's summary caption is also printed as a line.
- */
+    /** Without a table, the cluster's summary caption is also printed as a line. */
     private static Stream<String> plainLine(TimedEvent timedEvent) {
         var line =
                 timedEvent.event() instanceof LabEvent.Caption(var text) && !text.isEmpty()
@@ -100,9 +97,7 @@ final class TerminalView {
         return CLOCK.format(Instant.ofEpochMilli(timedEvent.at())) + " " + text;
     }
 
-    /**
- * Escapes control characters, so that a key cannot control the terminal.
- */
+    /** Escapes control characters, so that a key cannot control the terminal. */
     static String escape(String text) {
         return Printable.escaped(text);
     }

@@ -13,16 +13,17 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.classroom.page.ViewServer;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.OptionValues;
-import turtlelab.labctl.cli.open.LabOptions;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.OptionValues;
 
 /** {@code labctl view}. */
 @Command(
         name = "view",
         header = "Show the cluster live in a browser, with buttons to break and heal it.",
         description =
-                "Runs until Ctrl-C, until the lab is down, or until the page has been unused for an hour. It may be started before the lab.",
+                "Runs until Ctrl-C, until the lab is down, or until the page has been unused for an"
+                        + " hour. It may be started before the lab.",
         footer = {
             "%nExamples:",
             "  labctl view",
@@ -49,7 +50,8 @@ public final class ViewCommand implements Callable<Integer> {
     @Option(
             names = "--listen",
             paramLabel = "ADDRESS",
-            description = "The address to listen on, for a tablet or a projector (default: loopback).")
+            description =
+                    "The address to listen on, for a tablet or a projector (default: loopback).")
     private @Nullable String listen;
 
     @Option(
@@ -64,7 +66,8 @@ public final class ViewCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if ((terminal || json) && (listen != null || port != null || (terminal && json))) {
-            throw OptionValues.invalid("choose one: the page (--listen, --port), --terminal or --json");
+            throw OptionValues.invalid(
+                    "choose one: the page (--listen, --port), --terminal or --json");
         }
         var limit = Optional.ofNullable(length).map(it -> OptionValues.duration("--for", it));
         try (var view = new ViewSession(options, limit)) {
@@ -125,7 +128,8 @@ public final class ViewCommand implements Callable<Integer> {
             }
         }
         if (port < 0 || port > MAX_PORT) {
-            throw OptionValues.invalid("--port %d: use 1 to %d, or 0 for any".formatted(port, MAX_PORT));
+            throw OptionValues.invalid(
+                    "--port %d: use 1 to %d, or 0 for any".formatted(port, MAX_PORT));
         }
         return listen(host, port, view);
     }
@@ -135,7 +139,8 @@ public final class ViewCommand implements Callable<Integer> {
             var where = new InetSocketAddress(host, port);
             return ViewServer.start(where, view.journal(), view.actions());
         } catch (IOException e) {
-            throw new LabException(LabException.Kind.UNAVAILABLE, String.valueOf(e.getMessage()), e);
+            throw new LabException(
+                    LabException.Kind.UNAVAILABLE, String.valueOf(e.getMessage()), e);
         }
     }
 

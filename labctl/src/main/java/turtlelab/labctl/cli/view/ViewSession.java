@@ -10,27 +10,23 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
-import turtlelab.classroom.journal.EventLogFile;
 import turtlelab.classroom.journal.EventJournal;
-import turtlelab.join.base.Clock;
-import turtlelab.join.base.Deadline;
-import turtlelab.join.base.StdStreams;
-import turtlelab.labctl.cli.open.LabOptions;
+import turtlelab.classroom.journal.EventLogFile;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.Deadline;
+import turtlelab.common.base.StdStreams;
+import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lesson.LessonSource;
 import turtlelab.labctl.render.Terminal;
 import turtlelab.labctl.view.LabActionExecutor;
 import turtlelab.labctl.view.source.LabMonitor;
 
-/**
- * One run of {@code labctl view}: it observes a lab, and decides when to exit.
- */
+/** One run of {@code labctl view}: it observes a lab, and decides when to exit. */
 final class ViewSession implements AutoCloseable {
     private static final Duration HEARTBEAT = Duration.ofSeconds(1);
 
-    /**
- * Bridges the gap between a {@code down} and an immediate {@code up}.
- */
+    /** Bridges the gap between a {@code down} and an immediate {@code up}. */
     private static final Duration GRACE = Duration.ofSeconds(5);
 
     private final LabOptions options;
@@ -54,9 +50,7 @@ final class ViewSession implements AutoCloseable {
         actions = new LabActionExecutor(journal, this::endpoint, this::run);
     }
 
-    /**
- * Starts observing, which keeps a small machine busy for a moment.
- */
+    /** Starts observing, which keeps a small machine busy for a moment. */
     void begin() {
         var lessons = new LessonSource(options.folder(), this::currentLab);
         observer = Optional.of(new LabMonitor(this::currentLab, journal, time, List.of(lessons)));
@@ -74,9 +68,7 @@ final class ViewSession implements AutoCloseable {
         return isLabGone() || end.filter(Deadline::isOver).isPresent();
     }
 
-    /**
- * Whether the lab is gone for good; a lesson replacing its lab does not count.
- */
+    /** Whether the lab is gone for good; a lesson replacing its lab does not count. */
     boolean isLabGone() {
         var view = journal.view();
         if (!view.nodes().isEmpty() || view.hasLesson() || actions.isBusy()) {
@@ -85,9 +77,7 @@ final class ViewSession implements AutoCloseable {
         return lastInUse.filter(it -> time.since(it).compareTo(GRACE) > 0).isPresent();
     }
 
-    /**
- * Cached while the lab's record is unchanged, to reuse its connections.
- */
+    /** Cached while the lab's record is unchanged, to reuse its connections. */
     private synchronized Optional<LiveLab> currentLab() {
         if (!options.folder().recorded().equals(lab.map(LiveLab::lab))) {
             lab = options.find();
@@ -113,7 +103,8 @@ final class ViewSession implements AutoCloseable {
                                 Terminal.none())
                         .with(environment)
                         .in(options.folder().path().resolveSibling(""));
-        return new LabActionExecutor.RunResult(options.invoker().call(quiet, args), output.toString(UTF_8));
+        return new LabActionExecutor.RunResult(
+                options.invoker().call(quiet, args), output.toString(UTF_8));
     }
 
     @Override

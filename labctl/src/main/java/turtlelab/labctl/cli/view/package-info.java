@@ -1,6 +1,4 @@
-/**
- * The command {@code labctl view}.
- */
+/** The command {@code labctl view}. */
 @NullMarked
 package turtlelab.labctl.cli.view;
 

@@ -15,13 +15,11 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.IoErrors;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.base.Clock;
-import turtlelab.join.base.IoErrors;
 
-/**
- * A JSON client for a Cloudflare-compatible DNS API. It retries with backoff on status 429.
- */
+/** A JSON client for a Cloudflare-compatible DNS API. It retries with backoff on status 429. */
 final class CloudDnsClient {
     private static final JsonMapper JSON = new JsonMapper();
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
@@ -36,9 +34,7 @@ final class CloudDnsClient {
     private final Credentials credentials;
     private final Clock time;
 
-    /**
- * The API credentials. The key is never printed.
- */
+    /** The API credentials. The key is never printed. */
     record Credentials(String email, String key) {
         @Override
         public String toString() {
@@ -47,9 +43,10 @@ final class CloudDnsClient {
     }
 
     /**
- * Creates a client.
- * @param base such as {@code https://api.cloudflare.com/client/v4}
- */
+     * Creates a client.
+     *
+     * @param base such as {@code https://api.cloudflare.com/client/v4}
+     */
     CloudDnsClient(String base, Credentials credentials, Clock time) {
         this.base = base.replaceAll("/+$", "");
         this.credentials = credentials;
@@ -106,9 +103,7 @@ final class CloudDnsClient {
         }
     }
 
-    /**
- * The delay from Retry-After. Fails on a long delay instead of waiting silently.
- */
+    /** The delay from Retry-After. Fails on a long delay instead of waiting silently. */
     private static Optional<Duration> retryAfter(HttpResponse<?> response) {
         var pause =
                 response.headers()
@@ -128,7 +123,8 @@ final class CloudDnsClient {
         if (!response.path("success").asBoolean()) {
             throw new LabException(
                     LabException.Kind.UNAVAILABLE,
-                    "the DNS API refuses %s: %s".formatted(call, response.path("errors").toString()));
+                    "the DNS API refuses %s: %s"
+                            .formatted(call, response.path("errors").toString()));
         }
         return response.path("result");
     }

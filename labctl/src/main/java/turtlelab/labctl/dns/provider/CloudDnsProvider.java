@@ -15,12 +15,13 @@ import org.xbill.DNS.SRVRecord;
 import org.xbill.DNS.TextParseException;
 import org.xbill.DNS.Tokenizer;
 import org.xbill.DNS.Type;
+import turtlelab.common.base.Clock;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.base.Clock;
 import turtlelab.labctl.dns.NodeRecords;
 
 /**
- * A provider for a zone behind a Cloudflare-compatible DNS API. Records are matched by name, type <em>and</em> target, because the SRV records of several nodes share one name.
+ * A provider for a zone behind a Cloudflare-compatible DNS API. Records are matched by name, type
+ * <em>and</em> target, because the SRV records of several nodes share one name.
  */
 public final class CloudDnsProvider implements DnsProvider {
     private static final int PAGE_SIZE = 100;
@@ -35,9 +36,7 @@ public final class CloudDnsProvider implements DnsProvider {
         this.zone = zone;
     }
 
-    /**
- * The API's base URL and credentials.
- */
+    /** The API's base URL and credentials. */
     public record Account(String base, String email, String key) {
         @Override
         public String toString() {
@@ -134,16 +133,12 @@ public final class CloudDnsProvider implements DnsProvider {
         return data;
     }
 
-    /**
- * Such APIs support no TTL below one minute, except "automatic".
- */
+    /** Such APIs support no TTL below one minute, except "automatic". */
     private static long ttl(Record record) {
         return record.getTTL() < MIN_TTL ? AUTOMATIC_TTL : record.getTTL();
     }
 
-    /**
- * Empty for an unsupported or unparsable record.
- */
+    /** Empty for an unsupported or unparsable record. */
     private static Optional<Record> record(JsonNode entry) {
         var type = Type.value(entry.path("type").asText());
         var name = NodeRecords.name(entry.path("name").asText());

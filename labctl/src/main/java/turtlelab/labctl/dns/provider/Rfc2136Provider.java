@@ -15,8 +15,8 @@ import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
 import org.xbill.DNS.ZoneTransferException;
 import org.xbill.DNS.ZoneTransferIn;
+import turtlelab.common.base.IoErrors;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.base.IoErrors;
 
 /**
  * A provider for a name server that supports dynamic updates (RFC 2136) and zone transfers (AXFR).
@@ -29,9 +29,10 @@ public final class Rfc2136Provider implements DnsProvider {
     private final Optional<TSIG> key;
 
     /**
- * Creates a provider for a zone.
- * @param key signs requests, if the server requires TSIG
- */
+     * Creates a provider for a zone.
+     *
+     * @param key signs requests, if the server requires TSIG
+     */
     public Rfc2136Provider(InetSocketAddress server, Name zone, Optional<TSIG> key) {
         this.server = server;
         this.zone = zone;
@@ -44,7 +45,10 @@ public final class Rfc2136Provider implements DnsProvider {
             var transfer = ZoneTransferIn.newAXFR(zone, server, key.orElse(null));
             transfer.setTimeout(TIMEOUT);
             transfer.run();
-            return transfer.getAXFR().stream().filter(Rfc2136Provider::isSupported).distinct().toList();
+            return transfer.getAXFR().stream()
+                    .filter(Rfc2136Provider::isSupported)
+                    .distinct()
+                    .toList();
         } catch (IOException e) {
             throw failed("did not transfer the zone", IoErrors.describe(e), e);
         } catch (ZoneTransferException e) {

@@ -1,6 +1,4 @@
-/**
- * DNS providers that labctl publishes records to: RFC 2136 name servers and cloud APIs.
- */
+/** DNS providers that labctl publishes records to: RFC 2136 name servers and cloud APIs. */
 @NullMarked
 package turtlelab.labctl.dns.provider;
 

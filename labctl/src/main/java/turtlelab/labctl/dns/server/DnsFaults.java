@@ -8,11 +8,12 @@ import org.xbill.DNS.AAAARecord;
 import org.xbill.DNS.ARecord;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Section;
-import turtlelab.labctl.fault.kind.EffectiveFaults;
-import turtlelab.labctl.fault.kind.FaultKind;
+import turtlelab.labctl.fault.model.EffectiveFaults;
+import turtlelab.labctl.fault.model.FaultKind;
 
 /**
  * The faults that the name server injects.
+ *
  * @param delay propagation delay of changes for all clients
  * @param staleFor additional propagation delay by client address
  * @param dropEvery every nth request is dropped; 0 for none
@@ -25,26 +26,22 @@ public record DnsFaults(
         int dropEvery,
         Duration latency,
         boolean wrongAddresses) {
-    public static final DnsFaults NONE =
-            new DnsFaults(Duration.ZERO, Map.of(), 0, Duration.ZERO);
+    public static final DnsFaults NONE = new DnsFaults(Duration.ZERO, Map.of(), 0, Duration.ZERO);
 
     public DnsFaults {
         staleFor = Map.copyOf(staleFor);
     }
 
-    /**
- * Faults without wrong addresses.
- */
+    /** Faults without wrong addresses. */
     public DnsFaults(
             Duration delay, Map<String, Duration> staleFor, int dropEvery, Duration latency) {
         this(delay, staleFor, dropEvery, latency, false);
     }
 
-    /**
- * Adds a lab's DNS faults to these.
- */
+    /** Adds a lab's DNS faults to these. */
     public DnsFaults combinedWith(EffectiveFaults faults) {
-        long extraMillis = faults.of(FaultKind.DNS_SLOW).mapToLong(it -> (long) it.dose().amount()).sum();
+        long extraMillis =
+                faults.of(FaultKind.DNS_SLOW).mapToLong(it -> (long) it.dose().amount()).sum();
         boolean silent = faults.of(FaultKind.DNS_MISSING).findAny().isPresent();
         return new DnsFaults(
                 delay,
@@ -55,8 +52,9 @@ public record DnsFaults(
     }
 
     /**
- * Rewrites the addresses in a response. The wrong address is on loopback, so that no outside host is contacted.
- */
+     * Rewrites the addresses in a response. The wrong address is on loopback, so that no outside
+     * host is contacted.
+     */
     Message applyTo(Message response) {
         if (!wrongAddresses) {
             return response;

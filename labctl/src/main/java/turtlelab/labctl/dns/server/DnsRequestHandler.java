@@ -18,12 +18,11 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 /**
- * An authoritative handler of queries and updates for one zone (RFC 1035, 2136, 2308). Negative responses carry the SOA record, which sets the negative-caching TTL.
+ * An authoritative handler of queries and updates for one zone (RFC 1035, 2136, 2308). Negative
+ * responses carry the SOA record, which sets the negative-caching TTL.
  */
 public final class DnsRequestHandler {
-    /**
- * The UDP payload size that avoids fragmentation on common links.
- */
+    /** The UDP payload size that avoids fragmentation on common links. */
     private static final int EDNS_PAYLOAD_BYTES = 1232;
 
     private static final int MAX_CNAME_CHAIN = 8;
@@ -35,9 +34,10 @@ public final class DnsRequestHandler {
     }
 
     /**
- * Builds the response to a request.
- * @param age use the zone as it was this long ago
- */
+     * Builds the response to a request.
+     *
+     * @param age use the zone as it was this long ago
+     */
     Message response(Message request, Duration age) {
         var response = new Message(request.getHeader().getID());
         var header = response.getHeader();
@@ -65,15 +65,17 @@ public final class DnsRequestHandler {
     }
 
     /**
- * RFC 6891, 6.1: a request with an OPT record gets one in the response. Only version 0 is supported.
- */
+     * RFC 6891, 6.1: a request with an OPT record gets one in the response. Only version 0 is
+     * supported.
+     */
     static void addEdns(Message response, Message request) {
         var requested = request.getOPT();
         if (requested != null) {
             int highBitsOfCode = requested.getVersion() == 0 ? 0 : Rcode.BADVERS >> 4;
             int flags = requested.getFlags() & ExtendedFlags.DO;
             response.addRecord(
-                    new OPTRecord(EDNS_PAYLOAD_BYTES, highBitsOfCode, 0, flags), Section.ADDITIONAL);
+                    new OPTRecord(EDNS_PAYLOAD_BYTES, highBitsOfCode, 0, flags),
+                    Section.ADDITIONAL);
         }
     }
 
@@ -98,9 +100,7 @@ public final class DnsRequestHandler {
         }
     }
 
-    /**
- * The last name of a CNAME chain, its records, and those that match the query.
- */
+    /** The last name of a CNAME chain, its records, and those that match the query. */
     private record Lookup(Name name, List<Record> here, List<Record> found) {}
 
     private static void finish(Message response, Lookup lookup, List<Record> records) {
@@ -165,13 +165,14 @@ public final class DnsRequestHandler {
         return Rcode.NOERROR;
     }
 
-    /**
- * Checks one prerequisite of an update (RFC 2136, 2.4) and returns the response code.
- */
+    /** Checks one prerequisite of an update (RFC 2136, 2.4) and returns the response code. */
     private static int prerequisiteCode(Record condition, List<Record> records) {
         var here = at(condition.getName(), records);
         boolean any = condition.getType() == Type.ANY;
-        var found = any ? here : here.stream().filter(it -> matchesType(it, condition.getType())).toList();
+        var found =
+                any
+                        ? here
+                        : here.stream().filter(it -> matchesType(it, condition.getType())).toList();
         return switch (condition.getDClass()) {
             case DClass.ANY ->
                     !found.isEmpty() ? Rcode.NOERROR : any ? Rcode.NXDOMAIN : Rcode.NXRRSET;

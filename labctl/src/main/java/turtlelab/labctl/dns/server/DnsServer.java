@@ -24,11 +24,13 @@ import org.xbill.DNS.Message;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
+import turtlelab.common.base.Clock;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.base.Clock;
 
 /**
- * The name server's UDP and TCP listeners. UDP has one thread; each TCP connection and each deliberately delayed response has a virtual thread. A response too large for a datagram is marked truncated, so the client retries over TCP.
+ * The name server's UDP and TCP listeners. UDP has one thread; each TCP connection and each
+ * deliberately delayed response has a virtual thread. A response too large for a datagram is marked
+ * truncated, so the client retries over TCP.
  */
 public final class DnsServer implements AutoCloseable {
     private static final int PLAIN_DATAGRAM = 512;
@@ -53,9 +55,7 @@ public final class DnsServer implements AutoCloseable {
                     Thread.ofPlatform().daemon().name("dns-udp").unstarted(this::receive),
                     Thread.ofPlatform().daemon().name("dns-tcp").unstarted(this::accept));
 
-    /**
- * Open TCP connections; they are closed with the server.
- */
+    /** Open TCP connections; they are closed with the server. */
     private final Set<Socket> openSockets = ConcurrentHashMap.newKeySet();
 
     private DnsServer(
@@ -71,18 +71,17 @@ public final class DnsServer implements AutoCloseable {
         this.faults = faults;
     }
 
-    /**
- * Starts a server with fixed faults.
- */
+    /** Starts a server with fixed faults. */
     public static DnsServer open(
             InetSocketAddress address, DnsZone zone, DnsFaults faults, Clock time) {
         return open(address, zone, () -> faults, time);
     }
 
     /**
- * Binds both ports and starts serving.
- * @throws LabException if a port cannot be bound
- */
+     * Binds both ports and starts serving.
+     *
+     * @throws LabException if a port cannot be bound
+     */
     public static DnsServer open(
             InetSocketAddress address, DnsZone zone, Supplier<DnsFaults> faults, Clock time) {
         try {
@@ -165,9 +164,7 @@ public final class DnsServer implements AutoCloseable {
         }
     }
 
-    /**
- * The largest UDP payload that the client accepts.
- */
+    /** The largest UDP payload that the client accepts. */
     private static int maxPayload(@org.jspecify.annotations.Nullable Message request) {
         var edns = request == null ? null : request.getOPT();
         return edns == null
@@ -280,9 +277,7 @@ public final class DnsServer implements AutoCloseable {
         out.flush();
     }
 
-    /**
- * Closes both ports and all open connections.
- */
+    /** Closes both ports and all open connections. */
     @Override
     public void close() {
         datagrams.close();

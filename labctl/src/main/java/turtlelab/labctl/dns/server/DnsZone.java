@@ -11,11 +11,9 @@ import org.xbill.DNS.Name;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.SOARecord;
 import org.xbill.DNS.Type;
-import turtlelab.join.base.Clock;
+import turtlelab.common.base.Clock;
 
-/**
- * The records of one domain, with their recent history. Thread-safe.
- */
+/** The records of one domain, with their recent history. Thread-safe. */
 public final class DnsZone {
     private static final Duration HISTORY_RETENTION = Duration.ofMinutes(10);
     private static final int MAX_RECORDS = 10_000;
@@ -29,15 +27,17 @@ public final class DnsZone {
     private final Deque<Version> versions = new ArrayDeque<>();
 
     /**
- * One version of the zone.
- * @param sinceNanos when it took effect
- */
+     * One version of the zone.
+     *
+     * @param sinceNanos when it took effect
+     */
     private record Version(long sinceNanos, long serial, List<Record> records) {}
 
     /**
- * Creates a zone with only its SOA and NS records.
- * @param ttlSeconds their TTL, and the negative-caching TTL
- */
+     * Creates a zone with only its SOA and NS records.
+     *
+     * @param ttlSeconds their TTL, and the negative-caching TTL
+     */
     public DnsZone(Name origin, long ttlSeconds, Clock time) {
         this.origin = origin;
         this.ttlSeconds = ttlSeconds;
@@ -53,9 +53,7 @@ public final class DnsZone {
         return ttlSeconds;
     }
 
-    /**
- * The records as they were this long ago, including SOA and NS.
- */
+    /** The records as they were this long ago, including SOA and NS. */
     public synchronized List<Record> records(Duration ago) {
         var moment = time.nanos() - ago.toNanos();
         var version = versions.getFirst();
@@ -69,9 +67,7 @@ public final class DnsZone {
         return all;
     }
 
-    /**
- * Adds records; existing ones only get the new TTL.
- */
+    /** Adds records; existing ones only get the new TTL. */
     public synchronized void add(List<Record> added) {
         var records = new ArrayList<>(versions.getLast().records());
         for (var record : added) {
@@ -85,8 +81,9 @@ public final class DnsZone {
     }
 
     /**
- * Removes the records equal to the pattern. A pattern without data matches all of its type, and type ANY matches all of its name.
- */
+     * Removes the records equal to the pattern. A pattern without data matches all of its type, and
+     * type ANY matches all of its name.
+     */
     public synchronized void remove(Record pattern, boolean hasData) {
         var records = new ArrayList<>(versions.getLast().records());
         records.removeIf(
@@ -106,7 +103,8 @@ public final class DnsZone {
         }
         var now = time.nanos();
         versions.add(new Version(now, versions.getLast().serial() + 1, List.copyOf(records)));
-        while (versions.size() > 2 && now - versions.getFirst().sinceNanos() > HISTORY_RETENTION.toNanos()) {
+        while (versions.size() > 2
+                && now - versions.getFirst().sinceNanos() > HISTORY_RETENTION.toNanos()) {
             versions.remove();
         }
     }

@@ -1,6 +1,4 @@
-/**
- * An authoritative name server for one lab domain, with fault injection.
- */
+/** An authoritative name server for one lab domain, with fault injection. */
 @NullMarked
 package turtlelab.labctl.dns.server;
 

@@ -4,39 +4,37 @@ import static turtlelab.labctl.lab.action.MembershipChanger.expect;
 
 import java.time.Duration;
 import java.util.List;
-import turtlelab.ctl.client.V2MemberInfo;
+import turtlelab.common.quorum.QuorumGuard;
+import turtlelab.common.quorum.QuorumVerdict;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.quorum.QuorumGuard;
-import turtlelab.join.quorum.QuorumVerdict;
+import turtlelab.etcdctl.client.V2MemberInfo;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeNumbering;
-import turtlelab.labctl.lab.look.LabStatus;
-import turtlelab.labctl.lab.look.LabMembership;
-import turtlelab.labctl.lab.look.NodeReport;
-import turtlelab.labctl.lab.room.LabPreflight;
+import turtlelab.labctl.lab.preflight.LabPreflight;
+import turtlelab.labctl.lab.status.LabMembership;
+import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
- * An action that grows a cluster by one node: it adds the member, then creates and starts the node. A learner is promoted once it has caught up, and removed if it never does. A voter counts towards quorum before it runs, so it is refused if the cluster could not tolerate that.
+ * An action that grows a cluster by one node: it adds the member, then creates and starts the node.
+ * A learner is promoted once it has caught up, and removed if it never does. A voter counts towards
+ * quorum before it runs, so it is refused if the cluster could not tolerate that.
  */
 public final class AddNodeAction {
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
-    /**
- * Log lines saved from a node that is rolled back.
- */
+    /** Log lines saved from a node that is rolled back. */
     private static final int KEPT_LINES = 10_000;
 
     private final LiveLab lab;
     private final ProgressReporter progress;
     private final Options options;
 
-    /**
- * Creates the action with these options.
- */
+    /** Creates the action with these options. */
     public AddNodeAction(LiveLab lab, ProgressReporter progress, Options options) {
         this.lab = lab;
         this.progress = progress;
@@ -44,16 +42,15 @@ public final class AddNodeAction {
     }
 
     /**
- * Options for adding a node.
- * @param learner whether the node is promoted to voter only after it has caught up
- * @param startDelay delay between adding the member and starting it
- * @param timeout timeout for the start and for catching up
- */
+     * Options for adding a node.
+     *
+     * @param learner whether the node is promoted to voter only after it has caught up
+     * @param startDelay delay between adding the member and starting it
+     * @param timeout timeout for the start and for catching up
+     */
     public record Options(boolean learner, Duration startDelay, Duration timeout) {
 
-        /**
- * Adds a learner, without a start delay.
- */
+        /** Adds a learner, without a start delay. */
         public static Options learnerFirst(Duration timeout) {
             return new Options(true, Duration.ZERO, timeout);
         }
@@ -105,10 +102,12 @@ public final class AddNodeAction {
     }
 
     /**
- * Removes a learner that failed to join, since only one learner is allowed at a time.
- * @return the failure, pointing to the saved log
- */
-    private LabException rollBack(NodeClient client, V2MemberInfo member, NodeSpec node, LabException cause)
+     * Removes a learner that failed to join, since only one learner is allowed at a time.
+     *
+     * @return the failure, pointing to the saved log
+     */
+    private LabException rollBack(
+            NodeClient client, V2MemberInfo member, NodeSpec node, LabException cause)
             throws InterruptedException {
         try {
             expect(client.removeMember(member.id()));
@@ -116,7 +115,8 @@ public final class AddNodeAction {
             var gone = lab.driver().location(node).log().toString();
             var kept = lab.folder().saveLog(node.name(), lab.lastLogLines(node, KEPT_LINES));
             lab.remove(node);
-            progress.note("%s has been removed from the cluster and the lab".formatted(node.name()));
+            progress.note(
+                    "%s has been removed from the cluster and the lab".formatted(node.name()));
             var text =
                     String.valueOf(cause.getMessage())
                             .replace(gone, kept.toString())
@@ -128,9 +128,7 @@ public final class AddNodeAction {
         }
     }
 
-    /**
- * Consults the quorum guard. etcd itself also refuses while any member is down.
- */
+    /** Consults the quorum guard. etcd itself also refuses while any member is down. */
     private void check(LabStatus status, LabMembership membership) {
         var voters =
                 membership.count(

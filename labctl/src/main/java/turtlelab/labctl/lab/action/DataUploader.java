@@ -4,12 +4,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import turtlelab.common.base.InParallel;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.LocalShell;
+import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.machine.MachineDriver;
-import turtlelab.join.base.InParallel;
 import turtlelab.labctl.render.ProgressReporter;
 
 /** Copies restored data directories to machines. None is put in place before all have arrived. */
@@ -44,14 +44,16 @@ record DataUploader(MachineDriver machines, List<NodeSpec> nodes, ProgressReport
 
     private void checkEmpty(NodeSpec node) {
         if (!machines.shell(node).run(script(node, "test ! -e \"$0/member\"")).succeeded()) {
-            throw RestoreAction.refused(node.name() + " has data: remove the lab with `labctl down`");
+            throw RestoreAction.refused(
+                    node.name() + " has data: remove the lab with `labctl down`");
         }
     }
 
     private void send(NodeSpec node, Path data) {
         progress.stage(node.name(), "uploading its data");
         var archive = data.resolve("member.tar");
-        var pack = ShellCommand.of("tar", "-C", data.toString(), "-cf", archive.toString(), "member");
+        var pack =
+                ShellCommand.of("tar", "-C", data.toString(), "-cf", archive.toString(), "member");
         new LocalShell(PACK_TIMEOUT).expect(pack.with(Map.of("COPYFILE_DISABLE", "1")));
         machines.shell(node).upload(archive, script(node, UNPACK));
     }

@@ -2,9 +2,9 @@ package turtlelab.labctl.lab.action;
 
 import java.time.Duration;
 import java.util.List;
+import turtlelab.common.base.InParallel;
 import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.join.base.InParallel;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.ProgressReporter;
 
@@ -17,9 +17,7 @@ public final class DownAction {
     private final ProgressReporter progress;
     private final Duration timeout;
 
-    /**
- * Creates the action; daemons that do not exit within the timeout are killed.
- */
+    /** Creates the action; daemons that do not exit within the timeout are killed. */
     public DownAction(LiveLab lab, ProgressReporter progress, Duration timeout) {
         this.lab = lab;
         this.progress = progress;
@@ -38,9 +36,7 @@ public final class DownAction {
         lab.folder().clear();
     }
 
-    /**
- * The nodes with reachable machines; the other daemons are destroyed with their machines.
- */
+    /** The nodes with reachable machines; the other daemons are destroyed with their machines. */
     private List<NodeSpec> reachableNodes() throws InterruptedException {
         var nodes = lab.lab().nodes();
         var reachable = InParallel.map(nodes, this::reachable);

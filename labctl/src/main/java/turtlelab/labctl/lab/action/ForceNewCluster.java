@@ -11,15 +11,17 @@ import turtlelab.labctl.lab.NodeConf;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
- * An action that starts a survivor with {@code --force-new-cluster} and then removes the flag from its settings, since it would split the cluster at a later start.
+ * An action that starts a survivor with {@code --force-new-cluster} and then removes the flag from
+ * its settings, since it would split the cluster at a later start.
  */
 public record ForceNewCluster(LiveLab lab, ProgressReporter progress, Duration timeout) {
     private static final String FLAG = "ETCD_FORCE_NEW_CLUSTER";
 
     /**
- * Starts the single node and waits until it is healthy.
- * @throws LabException if several nodes are given, or a node of the lab is still running
- */
+     * Starts the single node and waits until it is healthy.
+     *
+     * @throws LabException if several nodes are given, or a node of the lab is still running
+     */
     public void run(List<NodeSpec> nodes) throws InterruptedException {
         if (nodes.size() != 1) {
             throw new LabException(

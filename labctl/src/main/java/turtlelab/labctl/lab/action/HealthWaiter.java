@@ -6,20 +6,22 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import turtlelab.common.base.Deadline;
+import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.machine.MachineDriver;
-import turtlelab.join.base.Deadline;
-import turtlelab.join.motion.ClockSpeed;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.look.NodeHealth;
-import turtlelab.labctl.lab.look.LabStatus;
-import turtlelab.labctl.lab.look.LabMembership;
-import turtlelab.labctl.lab.look.NodeReport;
+import turtlelab.labctl.lab.status.LabMembership;
+import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.NodeHealth;
+import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
- * A poller that waits until nodes are healthy. A healthy node has served a linearizable read and published its name. Two healthy rounds are required, so that every node knows all names. It fails at the deadline, or at once when a daemon dies.
+ * A poller that waits until nodes are healthy. A healthy node has served a linearizable read and
+ * published its name. Two healthy rounds are required, so that every node knows all names. It fails
+ * at the deadline, or at once when a daemon dies.
  */
 public final class HealthWaiter {
 
@@ -31,7 +33,8 @@ public final class HealthWaiter {
     private static final int LOG_LINES = 15;
     private static final Set<NodeHealth> EXITED =
             Set.of(NodeHealth.STOPPED, NodeHealth.UNPROVISIONED, NodeHealth.REMOVED);
-    private static final Set<NodeHealth> RESPONDING = Set.of(NodeHealth.HEALTHY, NodeHealth.UNHEALTHY);
+    private static final Set<NodeHealth> RESPONDING =
+            Set.of(NodeHealth.HEALTHY, NodeHealth.UNHEALTHY);
 
     private final LiveLab lab;
     private final ProgressReporter progress;
@@ -44,9 +47,12 @@ public final class HealthWaiter {
     }
 
     /**
- * Waits for these launched nodes. A node that exits because it is not a member is reported with the fix, and the wait continues for the others.
- * @throws LabException if one dies or they are not healthy in time, with the reason and the log locations
- */
+     * Waits for these launched nodes. A node that exits because it is not a member is reported with
+     * the fix, and the wait continues for the others.
+     *
+     * @throws LabException if one dies or they are not healthy in time, with the reason and the log
+     *     locations
+     */
     public void await(List<NodeSpec> nodes) throws InterruptedException {
         var deadline = Deadline.in(timeout, lab.time());
         var awaited = nodes;
@@ -68,7 +74,8 @@ public final class HealthWaiter {
             if (deadline.isOver()) {
                 throw timedOut(probe);
             }
-            lab.time().pause(pollInterval(lab.time().since(start), lab.driver().reservesAddresses()));
+            lab.time()
+                    .pause(pollInterval(lab.time().since(start), lab.driver().reservesAddresses()));
         }
         for (var node : awaited) {
             awaitRelay(node);
@@ -76,16 +83,17 @@ public final class HealthWaiter {
     }
 
     /**
- * Whether all nodes respond but time is slowed, so an election could take indefinitely long.
- */
+     * Whether all nodes respond but time is slowed, so an election could take indefinitely long.
+     */
     private boolean isSlowed(LabStatus probe) {
         return probe.reports().stream().allMatch(it -> RESPONDING.contains(it.health()))
                 && lab.faultDaemon().pace() != ClockSpeed.FULL;
     }
 
     /**
- * A single node is healthy without the relay, but a joining etcd gives up on the first refused connection.
- */
+     * A single node is healthy without the relay, but a joining etcd gives up on the first refused
+     * connection.
+     */
     private void awaitRelay(NodeSpec node) throws InterruptedException {
         var address = lab.driver().location(node).address();
         BooleanSupplier isOver =
@@ -101,8 +109,10 @@ public final class HealthWaiter {
     }
 
     /**
- * A probe over ssh takes CPU from starting daemons, so machines get a pause as long as the probe. Elsewhere a probe is slow only because the node held its response until it had a leader.
- */
+     * A probe over ssh takes CPU from starting daemons, so machines get a pause as long as the
+     * probe. Elsewhere a probe is slow only because the node held its response until it had a
+     * leader.
+     */
     static Duration pollInterval(Duration probe, boolean atMachines) {
         if (!atMachines || probe.compareTo(MIN_INTERVAL) < 0) {
             return MIN_INTERVAL;
@@ -111,8 +121,9 @@ public final class HealthWaiter {
     }
 
     /**
- * If all report healthy, also checks their processes: another process may be responding on the address of a daemon that failed to bind it.
- */
+     * If all report healthy, also checks their processes: another process may be responding on the
+     * address of a daemon that failed to bind it.
+     */
     private LabStatus probe(List<NodeSpec> nodes) throws InterruptedException {
         var reported = LabStatus.probeHealth(lab, nodes);
         boolean certain = !reported.allHealthy() || lab.driver().reservesAddresses();
@@ -133,9 +144,7 @@ public final class HealthWaiter {
         }
     }
 
-    /**
- * The nodes that have not exited; an exit is tolerated only for non-members.
- */
+    /** The nodes that have not exited; an exit is tolerated only for non-members. */
     private List<NodeSpec> running(LabStatus probe) {
         var running = new ArrayList<NodeSpec>();
         var exited = new ArrayList<NodeSpec>();
@@ -180,9 +189,7 @@ public final class HealthWaiter {
                         .formatted(timeout.toSeconds(), quorumShortfall(probe), why));
     }
 
-    /**
- * Members outside the lab count towards quorum too, and labctl does not start them.
- */
+    /** Members outside the lab count towards quorum too, and labctl does not start them. */
     private String quorumShortfall(LabStatus probe) {
         var responding =
                 probe.reports().stream()

@@ -3,21 +3,17 @@ package turtlelab.labctl.lab.action;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import turtlelab.common.base.InParallel;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.base.InParallel;
-import turtlelab.labctl.cert.LabCa;
-import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.cert.CertStatus;
+import turtlelab.labctl.cert.CertSubject;
+import turtlelab.labctl.cert.LabCa;
 import turtlelab.labctl.cert.NodeCertificates;
 import turtlelab.labctl.lab.LiveLab;
 
-/**
- * The operations on all certificates of an existing or planned lab.
- */
+/** The operations on all certificates of an existing or planned lab. */
 public record LabCertificates(LiveLab lab) {
-    /**
- * All certificate subjects, nodes first.
- */
+    /** All certificate subjects, nodes first. */
     public List<CertSubject> subjects() {
         if (!lab.authority().exists()) {
             throw new LabException(
@@ -31,9 +27,7 @@ public record LabCertificates(LiveLab lab) {
                 .toList();
     }
 
-    /**
- * The subjects that match these names.
- */
+    /** The subjects that match these names. */
     public List<CertSubject> named(List<String> names) {
         var all = subjects();
         for (var name : names) {
@@ -46,18 +40,14 @@ public record LabCertificates(LiveLab lab) {
         return all.stream().filter(it -> names.stream().anyMatch(it::matches)).toList();
     }
 
-    /**
- * Installs the certificates on all reachable nodes, then fails if any was unreachable.
- */
+    /** Installs the certificates on all reachable nodes, then fails if any was unreachable. */
     public void deliver() throws InterruptedException {
         if (isSecured()) {
             InParallel.forEach(nodes().toList(), NodeCertificates::upload);
         }
     }
 
-    /**
- * Inspects the CA certificate, the certificates installed on the nodes, and the clients'.
- */
+    /** Inspects the CA certificate, the certificates installed on the nodes, and the clients'. */
     public List<CertStatus> inspect() {
         var labCa = lab.authority();
         var local = subjects().stream().filter(it -> !isSecured() || it.hosts().isEmpty());

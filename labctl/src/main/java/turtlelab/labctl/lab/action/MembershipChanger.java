@@ -6,30 +6,28 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import turtlelab.ctl.client.V2MemberInfo;
+import turtlelab.common.base.Deadline;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.base.Deadline;
-import turtlelab.labctl.client.NodeResult;
+import turtlelab.etcdctl.client.V2MemberInfo;
 import turtlelab.labctl.client.NodeClient;
+import turtlelab.labctl.client.NodeResult;
 import turtlelab.labctl.lab.LiveLab;
 
-/**
- * A helper that adds, promotes and removes members through one member of a running cluster.
- */
+/** A helper that adds, promotes and removes members through one member of a running cluster. */
 record MembershipChanger(LiveLab lab, NodeClient client, boolean learner) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
 
-    /**
- * Retries, because etcd refuses until all members have been connected for 5 s.
- */
+    /** Retries, because etcd refuses until all members have been connected for 5 s. */
     V2MemberInfo add(NodeSpec node) throws InterruptedException {
         var peerUrl = lab.urls(node).peer();
         var response = new AtomicReference<NodeResult<V2MemberInfo>>(requestAdd(peerUrl));
         Deadline.in(TIMEOUT, lab.time())
-                .await(RETRY_INTERVAL, () -> member(peerUrl).isPresent() || retry(peerUrl, response));
+                .await(
+                        RETRY_INTERVAL,
+                        () -> member(peerUrl).isPresent() || retry(peerUrl, response));
         return member(peerUrl).orElseGet(() -> expect(response.get()));
     }
 
@@ -51,8 +49,9 @@ record MembershipChanger(LiveLab lab, NodeClient client, boolean learner) {
     }
 
     /**
- * Removes a member; retries, because etcd again requires all members to have been connected for a while.
- */
+     * Removes a member; retries, because etcd again requires all members to have been connected for
+     * a while.
+     */
     void remove(V2MemberInfo member) throws InterruptedException {
         var response = new AtomicReference<>(client.removeMember(member.id()));
         boolean gone =
@@ -73,9 +72,7 @@ record MembershipChanger(LiveLab lab, NodeClient client, boolean learner) {
                 .anyMatch(it -> it.stream().noneMatch(one -> one.id().equals(member.id())));
     }
 
-    /**
- * The leader refuses until the learner has caught up.
- */
+    /** The leader refuses until the learner has caught up. */
     void promote(V2MemberInfo member, Duration timeout) throws InterruptedException {
         if (!Deadline.in(timeout, lab.time()).await(RETRY_INTERVAL, () -> tryPromote(member))) {
             throw new LabException(
@@ -86,17 +83,15 @@ record MembershipChanger(LiveLab lab, NodeClient client, boolean learner) {
     }
 
     /**
- * Also checks the learner list, since the response to an earlier promotion may have been lost.
- */
+     * Also checks the learner list, since the response to an earlier promotion may have been lost.
+     */
     private boolean tryPromote(V2MemberInfo member) {
         return client.promoteMember(member.id()).toOptional().isPresent()
                 || client.learners().toOptional().stream()
                         .anyMatch(it -> it.stream().noneMatch(one -> one.id().equals(member.id())));
     }
 
-    /**
- * The initial-cluster value for this joining node, including itself.
- */
+    /** The initial-cluster value for this joining node, including itself. */
     String initialCluster(NodeSpec node) {
         var own = lab.urls(node).peer();
         var known =

@@ -4,14 +4,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import turtlelab.common.base.Deadline;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.join.base.Deadline;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.look.LabMembership;
+import turtlelab.labctl.lab.status.LabMembership;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
- * A check of whether the started nodes can elect a leader. It counts the cluster's members, not the lab's nodes: after {@code --force-new-cluster} there is only one.
+ * A check of whether the started nodes can elect a leader. It counts the cluster's members, not the
+ * lab's nodes: after {@code --force-new-cluster} there is only one.
  */
 record QuorumCheck(LiveLab lab, ProgressReporter progress) {
 
@@ -19,10 +20,11 @@ record QuorumCheck(LiveLab lab, ProgressReporter progress) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     /**
- * Gets the membership from the first running node that responds, and reports a missing quorum.
- * @param launched the nodes just started, which may die immediately
- * @return whether to wait, either for a leader or for the diagnosis of a dead node
- */
+     * Gets the membership from the first running node that responds, and reports a missing quorum.
+     *
+     * @param launched the nodes just started, which may die immediately
+     * @return whether to wait, either for a leader or for the diagnosis of a dead node
+     */
     boolean isWorthWaiting(List<NodeSpec> launched, List<NodeSpec> running)
             throws InterruptedException {
         if (running.size() == lab.lab().nodes().size()) {
@@ -57,7 +59,9 @@ record QuorumCheck(LiveLab lab, ProgressReporter progress) {
     }
 
     private Optional<LabMembership> firstResponse(List<NodeSpec> running) {
-        return running.stream().flatMap(node -> LabMembership.fetch(lab, node).stream()).findFirst();
+        return running.stream()
+                .flatMap(node -> LabMembership.fetch(lab, node).stream())
+                .findFirst();
     }
 
     private boolean anyDied(List<NodeSpec> launched) {

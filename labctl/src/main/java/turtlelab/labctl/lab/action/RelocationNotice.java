@@ -4,22 +4,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.stream.Collectors;
-import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.api.LabRelocation;
+import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.ProgressReporter;
 
-/**
- * A notice of which data the nodes will use after the lab directory was moved or copied.
- */
+/** A notice of which data the nodes will use after the lab directory was moved or copied. */
 record RelocationNotice(LiveLab lab, ProgressReporter progress) {
 
-    /**
- * Prints the notice, if any, before nodes start; some may be running already.
- */
+    /** Prints the notice, if any, before nodes start; some may be running already. */
     void print(Collection<NodeSpec> running) {
-        LabRelocation.of(lab.folder().path()).ifPresent(labRelocation -> print(labRelocation, running));
+        LabRelocation.of(lab.folder().path())
+                .ifPresent(labRelocation -> print(labRelocation, running));
     }
 
     private void print(LabRelocation labRelocation, Collection<NodeSpec> running) {
@@ -30,7 +27,8 @@ record RelocationNotice(LiveLab lab, ProgressReporter progress) {
                             .formatted(oldPath));
             return;
         }
-        progress.note("this lab was moved from %s: it continues with its data here".formatted(oldPath));
+        progress.note(
+                "this lab was moved from %s: it continues with its data here".formatted(oldPath));
         if (lab.lab().nodes().stream().anyMatch(node -> hasDataIn(oldPath, node))) {
             progress.note("data written to %s since the move stays there".formatted(oldPath));
         }

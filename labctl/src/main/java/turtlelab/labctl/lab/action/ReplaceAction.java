@@ -2,28 +2,28 @@ package turtlelab.labctl.lab.action;
 
 import java.time.Duration;
 import java.util.List;
+import turtlelab.common.quorum.QuorumGuard;
+import turtlelab.common.quorum.QuorumVerdict;
 import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.quorum.QuorumGuard;
-import turtlelab.join.quorum.QuorumVerdict;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.look.LabStatus;
-import turtlelab.labctl.lab.look.LabMembership;
-import turtlelab.labctl.lab.look.NodeReport;
-import turtlelab.labctl.lab.room.LabPreflight;
+import turtlelab.labctl.lab.preflight.LabPreflight;
+import turtlelab.labctl.lab.status.LabMembership;
+import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
- * An action that replaces a node: it removes the member, wipes its data, adds it as a learner and promotes it once it has caught up. The node may be running, dead or without its disk. Repeating it resumes an interrupted replacement.
+ * An action that replaces a node: it removes the member, wipes its data, adds it as a learner and
+ * promotes it once it has caught up. The node may be running, dead or without its disk. Repeating
+ * it resumes an interrupted replacement.
  */
 public final class ReplaceAction {
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
-    /**
- * The member ID of an alarm that names no member.
- */
+    /** The member ID of an alarm that names no member. */
     private static final String NO_MEMBER = "0";
 
     private final LiveLab lab;
@@ -31,9 +31,10 @@ public final class ReplaceAction {
     private final Duration timeout;
 
     /**
- * Creates the action.
- * @param timeout timeout for the start and for catching up
- */
+     * Creates the action.
+     *
+     * @param timeout timeout for the start and for catching up
+     */
     public ReplaceAction(LiveLab lab, ProgressReporter progress, Duration timeout) {
         this.lab = lab;
         this.progress = progress;
@@ -43,8 +44,8 @@ public final class ReplaceAction {
     /**
      * Replaces the node.
      *
-     * @throws LabException when that could cost the quorum, the cluster refuses, or the node does not
-     *     come back
+     * @throws LabException when that could cost the quorum, the cluster refuses, or the node does
+     *     not come back
      */
     public void run(NodeSpec node) throws InterruptedException {
         requireFullSpeed(node);
@@ -70,13 +71,17 @@ public final class ReplaceAction {
     }
 
     /**
- * Replaces several nodes. All are removed first, since a cluster accepts no new member while another is down.
- */
+     * Replaces several nodes. All are removed first, since a cluster accepts no new member while
+     * another is down.
+     */
     public void run(List<NodeSpec> nodes) throws InterruptedException {
         nodes.forEach(this::requireFullSpeed);
         for (var node : nodes.stream().skip(1).toList()) {
             var status = LabStatus.settled(lab);
-            remove(new MembershipChanger(lab, lab.client(contactNode(status, node)), true), status, node);
+            remove(
+                    new MembershipChanger(lab, lab.client(contactNode(status, node)), true),
+                    status,
+                    node);
         }
         for (var node : nodes) {
             run(node);
@@ -87,9 +92,7 @@ public final class ReplaceAction {
         lab.faultDaemon().requireFullSpeed("`labctl replace " + node.name() + "` would time out");
     }
 
-    /**
- * Another active member, preferably the leader.
- */
+    /** Another active member, preferably the leader. */
     private static NodeSpec contactNode(LabStatus status, NodeSpec node) {
         return status.leader().stream()
                 .filter(report -> !report.node().equals(node))
@@ -110,10 +113,9 @@ public final class ReplaceAction {
         return status.reports().stream().filter(report -> !report.node().equals(node)).toList();
     }
 
-    /**
- * Removes the member and disarms its corruption alarm.
- */
-    private void remove(MembershipChanger changer, LabStatus status, NodeSpec node) throws InterruptedException {
+    /** Removes the member and disarms its corruption alarm. */
+    private void remove(MembershipChanger changer, LabStatus status, NodeSpec node)
+            throws InterruptedException {
         var client = changer.client();
         var membership = LabMembership.require(lab, contactNode(status, node));
         var own = changer.member(lab.urls(node).peer());
@@ -144,9 +146,7 @@ public final class ReplaceAction {
         }
     }
 
-    /**
- * A lost machine has no daemon to stop; it is recreated later.
- */
+    /** A lost machine has no daemon to stop; it is recreated later. */
     private void stop(NodeSpec node) throws InterruptedException {
         try {
             new StopAction(lab, progress, STOP_TIMEOUT).runOrKill(List.of(node));
@@ -163,9 +163,7 @@ public final class ReplaceAction {
         new StartAction(lab, progress, timeout).run(List.of(node));
     }
 
-    /**
- * The previously active members and the replaced node.
- */
+    /** The previously active members and the replaced node. */
     private static List<NodeSpec> members(LabStatus status, NodeSpec node) {
         return status.reports().stream()
                 .filter(report -> report.isActive() || report.node().equals(node))

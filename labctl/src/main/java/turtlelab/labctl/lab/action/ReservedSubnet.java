@@ -11,10 +11,12 @@ import java.util.stream.IntStream;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.Ports;
-import turtlelab.labctl.lab.room.LoopbackAddresses;
+import turtlelab.labctl.lab.preflight.LoopbackAddresses;
 
 /**
- * A block of 256 loopback addresses, reserved until closed. The owner listens on the first address, so two programs never choose the same block and a killed one releases it.
+ * A block of 256 loopback addresses, reserved until closed. The owner listens on the first address,
+ * so two programs never choose the same block and a killed one releases it.
+ *
  * @param prefix the first three octets, with a trailing dot
  */
 record ReservedSubnet(String prefix, ServerSocket held) implements AutoCloseable {
@@ -25,29 +27,24 @@ record ReservedSubnet(String prefix, ServerSocket held) implements AutoCloseable
     private static final int HOLDER = 1;
     private static final int FIRST_NODE = 2;
 
-    /**
- * Enough for the largest temporary lab plus one joining node.
- */
+    /** Enough for the largest temporary lab plus one joining node. */
     private static final int LAST_NODE = 9;
 
     /**
- * Reserves a free subnet.
- * @throws LabException if there is none
- */
+     * Reserves a free subnet.
+     *
+     * @throws LabException if there is none
+     */
     static ReservedSubnet reserve() {
         return reserveFirst(ALL);
     }
 
-    /**
- * Reserves the first of these that is unreserved and has no listener on a node's ports.
- */
+    /** Reserves the first of these that is unreserved and has no listener on a node's ports. */
     static ReservedSubnet reserveFirst(List<String> prefixes) {
         return reserveFirst(prefixes, LoopbackAddresses.ofThisMachine());
     }
 
-    /**
- * The same with these loopback addresses; macOS has none of them until they are configured.
- */
+    /** The same with these loopback addresses; macOS has none of them until they are configured. */
     static ReservedSubnet reserveFirst(List<String> prefixes, LoopbackAddresses loopback) {
         var net = prefixes.stream().flatMap(prefix -> tryReserve(prefix).stream()).findFirst();
         if (net.isEmpty()) {
@@ -64,7 +61,8 @@ record ReservedSubnet(String prefix, ServerSocket held) implements AutoCloseable
     private static LabException none() {
         return new LabException(
                 LabException.Kind.CONFIGURATION,
-                ("no loopback network is free for a temporary lab: port %d or %d is in use on every address")
+                ("no loopback network is free for a temporary lab: port %d or %d is in use on every"
+                                + " address")
                         .formatted(Ports.STANDARD.client(), Ports.STANDARD.peer()));
     }
 
@@ -115,9 +113,7 @@ record ReservedSubnet(String prefix, ServerSocket held) implements AutoCloseable
         }
     }
 
-    /**
- * This many nodes on the subnet, numbered with the given name prefix.
- */
+    /** This many nodes on the subnet, numbered with the given name prefix. */
     List<NodeSpec> nodes(String namePrefix, int count) {
         return IntStream.range(0, count)
                 .mapToObj(i -> node(namePrefix + (i + 1), prefix + (FIRST_NODE + i)))

@@ -7,19 +7,21 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import turtlelab.common.base.InParallel;
 import turtlelab.drivers.api.Driver;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.FileTree;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.machine.MachineDriver;
-import turtlelab.join.base.InParallel;
 import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.room.LabPreflight;
+import turtlelab.labctl.lab.preflight.LabPreflight;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
- * An action that restores a snapshot into the data dirs of a new lab, which {@link UpAction} then starts. It restores all nodes or none: a node that started empty among restored ones would never notice.
+ * An action that restores a snapshot into the data dirs of a new lab, which {@link UpAction} then
+ * starts. It restores all nodes or none: a node that started empty among restored ones would never
+ * notice.
  */
 public final class RestoreAction {
     private final LiveLab lab;

@@ -10,32 +10,33 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.LocalShell;
+import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.ShellOutput;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 
-/**
- * A wrapper around the engine's own tools for checking and restoring a snapshot.
- */
+/** A wrapper around the engine's own tools for checking and restoring a snapshot. */
 record SnapshotTool(LiveLab lab, Path file) {
     private static final Duration TIMEOUT = Duration.ofHours(1);
     private static final int BLOCK = 512;
     private static final int CHECKSUM = 32;
 
     /**
- * Verifies the whole file and returns the warnings. Uses turtled for etcd too, whose tools panic or hang on some corruption.
- * @throws LabException with the reason, if the file is rejected
- */
+     * Verifies the whole file and returns the warnings. Uses turtled for etcd too, whose tools
+     * panic or hang on some corruption.
+     *
+     * @throws LabException with the reason, if the file is rejected
+     */
     List<String> check() {
         var isEtcd = lab.lab().engine() == Engine.ETCD;
         var turtled = isEtcd ? lab.programs().findTurtled() : Optional.of(program());
         var warnings = turtled.map(it -> expect(run(it, "status", List.of()))).orElse("");
         if (isEtcd && !run(program(), "status", List.of()).succeeded()) {
             throw failure(
-                    ("etcd cannot read %s. If an earlier build of turtled saved it, create a turtled lab from it and save it again")
+                    ("etcd cannot read %s. If an earlier build of turtled saved it, create a"
+                                    + " turtled lab from it and save it again")
                             .formatted(file));
         }
         return warnings.lines().toList();
@@ -48,9 +49,7 @@ record SnapshotTool(LiveLab lab, Path file) {
         expect(run(program(), "restore", all));
     }
 
-    /**
- * The database of a stopped etcd has no checksum. A truncated snapshot also lacks pages.
- */
+    /** The database of a stopped etcd has no checksum. A truncated snapshot also lacks pages. */
     private boolean hasChecksum() {
         try {
             return Files.size(file) % BLOCK == CHECKSUM;
@@ -78,15 +77,15 @@ record SnapshotTool(LiveLab lab, Path file) {
     }
 
     private ShellOutput run(Path program, String subcommand, List<String> flags) {
-        var args = new ArrayList<>(List.of(program.toString(), "snapshot", subcommand, file.toString()));
+        var args =
+                new ArrayList<>(
+                        List.of(program.toString(), "snapshot", subcommand, file.toString()));
         args.addAll(flags);
         var environment = Map.of("ETCDCTL_API", "3", "TURTLED_HEAP", lab.lab().heap());
         return new LocalShell(TIMEOUT).run(ShellCommand.of(args).with(environment));
     }
 
-    /**
- * Requires success and returns stderr.
- */
+    /** Requires success and returns stderr. */
     private static String expect(ShellOutput output) {
         if (!output.succeeded()) {
             var message = output.err().isBlank() ? output.out() : output.err();

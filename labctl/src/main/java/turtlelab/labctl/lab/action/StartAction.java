@@ -8,18 +8,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import turtlelab.common.base.InParallel;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.api.NodeState;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.machine.MachineDriver;
-import turtlelab.join.base.InParallel;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.room.LabPreflight;
+import turtlelab.labctl.lab.preflight.LabPreflight;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
- * An idempotent action that starts nodes concurrently, once every node of the lab is provisioned. If one cannot be launched, the others that it launched are stopped.
+ * An idempotent action that starts nodes concurrently, once every node of the lab is provisioned.
+ * If one cannot be launched, the others that it launched are stopped.
  */
 public final class StartAction {
 
@@ -30,9 +31,10 @@ public final class StartAction {
     private final Duration timeout;
 
     /**
- * Creates the action.
- * @param timeout timeout for the cluster to become healthy
- */
+     * Creates the action.
+     *
+     * @param timeout timeout for the cluster to become healthy
+     */
     public StartAction(LiveLab lab, ProgressReporter progress, Duration timeout) {
         this.lab = lab;
         this.progress = progress;
@@ -40,9 +42,12 @@ public final class StartAction {
     }
 
     /**
- * Starts those of these nodes that are not running, and waits until they are healthy or known to lack a quorum.
- * @throws LabException if a node is not provisioned, is paused, fails the preflight checks, dies or is not healthy in time
- */
+     * Starts those of these nodes that are not running, and waits until they are healthy or known
+     * to lack a quorum.
+     *
+     * @throws LabException if a node is not provisioned, is paused, fails the preflight checks,
+     *     dies or is not healthy in time
+     */
     public void run(List<NodeSpec> nodes) throws InterruptedException {
         var states = probeMachines();
         checkAllProvisioned(states);
@@ -51,7 +56,8 @@ public final class StartAction {
 
         var found = daemons(states);
         checkNonePaused(nodes, found);
-        new LabPreflight(lab).check(nodes.stream().filter(node -> !found.containsKey(node)).toList());
+        new LabPreflight(lab)
+                .check(nodes.stream().filter(node -> !found.containsKey(node)).toList());
         new RelocationNotice(lab, progress).print(found.keySet());
         if (lab.faultDaemon().hasDied()) {
             lab.faultDaemon().ensureRunning();
@@ -75,9 +81,7 @@ public final class StartAction {
         }
     }
 
-    /**
- * Probes only once, since each probe takes resources from a starting daemon.
- */
+    /** Probes only once, since each probe takes resources from a starting daemon. */
     private Map<NodeSpec, NodeState> probeMachines() throws InterruptedException {
         var states = new ConcurrentHashMap<NodeSpec, NodeState>();
         InParallel.forEach(
@@ -151,9 +155,7 @@ public final class StartAction {
         }
     }
 
-    /**
- * The nodes that were just launched, or were already running and are not paused.
- */
+    /** The nodes that were just launched, or were already running and are not paused. */
     private List<NodeSpec> running(List<NodeSpec> launched, Map<NodeSpec, NodeProcess> found) {
         return lab.lab().nodes().stream()
                 .filter(node -> launched.contains(node) || isActive(found.get(node)))

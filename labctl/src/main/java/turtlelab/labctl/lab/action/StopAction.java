@@ -3,10 +3,10 @@ package turtlelab.labctl.lab.action;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
+import turtlelab.common.base.Deadline;
+import turtlelab.common.base.InParallel;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.base.Deadline;
-import turtlelab.join.base.InParallel;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Signal;
 import turtlelab.labctl.render.ProgressReporter;
@@ -18,18 +18,14 @@ public final class StopAction {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
-    /**
- * The wait after SIGKILL, independent of the SIGTERM timeout.
- */
+    /** The wait after SIGKILL, independent of the SIGTERM timeout. */
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
 
     private final LiveLab lab;
     private final ProgressReporter progress;
     private final Duration timeout;
 
-    /**
- * Creates an action that waits this long for daemons to exit.
- */
+    /** Creates an action that waits this long for daemons to exit. */
     public StopAction(LiveLab lab, ProgressReporter progress, Duration timeout) {
         this.lab = lab;
         this.progress = progress;
@@ -37,9 +33,10 @@ public final class StopAction {
     }
 
     /**
- * Stops these nodes and waits until they have exited.
- * @throws LabException if some are still running at the deadline
- */
+     * Stops these nodes and waits until they have exited.
+     *
+     * @throws LabException if some are still running at the deadline
+     */
     public void run(List<NodeSpec> nodes) throws InterruptedException {
         var stillRunning = stop(nodes);
         if (!stillRunning.isEmpty()) {
@@ -51,9 +48,7 @@ public final class StopAction {
         }
     }
 
-    /**
- * Stops these nodes and kills those that do not exit in time.
- */
+    /** Stops these nodes and kills those that do not exit in time. */
     public void runOrKill(List<NodeSpec> nodes) throws InterruptedException {
         var stillRunning = stop(nodes);
         var left = stillRunning.stream().filter(node -> !kill(node)).toList();
@@ -92,7 +87,8 @@ public final class StopAction {
 
     private boolean awaitExit(NodeSpec node, Duration within) {
         try {
-            return Deadline.in(within, lab.time()).await(POLL_INTERVAL, () -> lab.process(node).isEmpty());
+            return Deadline.in(within, lab.time())
+                    .await(POLL_INTERVAL, () -> lab.process(node).isEmpty());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;

@@ -20,13 +20,12 @@ import turtlelab.labctl.render.ProgressReporter;
  */
 public final class TemporaryLab implements AutoCloseable {
 
-    /**
- * The name prefix of their temporary directories.
- */
+    /** The name prefix of their temporary directories. */
     public static final String FOLDER_PREFIX = "labctl-spare-";
 
     private static final String INTERRUPTED =
-            "labctl: interrupted: removing its labs. Ctrl-C again leaves them running; `labctl down --lab FOLDER/lab.yaml` removes one, its FOLDER is "
+            "labctl: interrupted: removing its labs. Ctrl-C again leaves them running; `labctl down"
+                    + " --lab FOLDER/lab.yaml` removes one, its FOLDER is "
                     + Path.of(System.getProperty("java.io.tmpdir"), FOLDER_PREFIX + "*");
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
@@ -42,10 +41,11 @@ public final class TemporaryLab implements AutoCloseable {
     }
 
     /**
- * Allocates a lab without starting it.
- * @param heap Java heap of each turtled
- * @param count the number of nodes, which are named after the engine
- */
+     * Allocates a lab without starting it.
+     *
+     * @param heap Java heap of each turtled
+     * @param count the number of nodes, which are named after the engine
+     */
     public static TemporaryLab open(Engine engine, String heap, int count) {
         var net = ReservedSubnet.reserve();
         try {
@@ -66,15 +66,17 @@ public final class TemporaryLab implements AutoCloseable {
     }
 
     /**
- * Until the result is closed, Ctrl-C prints a notice and interrupts the calling thread, which must close its labs.
- */
+     * Until the result is closed, Ctrl-C prints a notice and interrupts the calling thread, which
+     * must close its labs.
+     */
     public static CtrlCHandler closedAtCtrlC(ProgressReporter progress) {
         return CtrlCHandler.interruptsThisThread(() -> progress.note(INTERRUPTED));
     }
 
     /**
- * Destroys the lab, even if the thread was interrupted. The daemons are killed: the data is not needed, and in a graceful stop the last one would wait for the others.
- */
+     * Destroys the lab, even if the thread was interrupted. The daemons are killed: the data is not
+     * needed, and in a graceful stop the last one would wait for the others.
+     */
     @Override
     public void close() {
         boolean interrupted = Thread.interrupted();

@@ -2,18 +2,19 @@ package turtlelab.labctl.lab.action;
 
 import java.time.Duration;
 import java.util.List;
+import turtlelab.common.base.InParallel;
 import turtlelab.drivers.api.DriverCapability;
 import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.join.base.InParallel;
 import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.RelayMode;
-import turtlelab.labctl.lab.room.LabPreflight;
+import turtlelab.labctl.lab.preflight.LabPreflight;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
- * An idempotent action that brings up a healthy cluster: preflight, prepare, record, create, provision, start. A first run that fails before any node is created leaves nothing behind.
+ * An idempotent action that brings up a healthy cluster: preflight, prepare, record, create,
+ * provision, start. A first run that fails before any node is created leaves nothing behind.
  */
 public final class UpAction {
 
@@ -21,26 +22,20 @@ public final class UpAction {
     private final ProgressReporter progress;
     private final Duration timeout;
 
-    /**
- * Creates the action with this timeout for the start.
- */
+    /** Creates the action with this timeout for the start. */
     public UpAction(LiveLab lab, ProgressReporter progress, Duration timeout) {
         this.lab = lab;
         this.progress = progress;
         this.timeout = timeout;
     }
 
-    /**
- * Creates and starts the whole lab; existing parts are left unchanged.
- */
+    /** Creates and starts the whole lab; existing parts are left unchanged. */
     public void run() throws InterruptedException {
         provisionAll();
         start();
     }
 
-    /**
- * The same with relayed links for fault injection, if the driver has a relay.
- */
+    /** The same with relayed links for fault injection, if the driver has a relay. */
     public void run(RelayMode relayMode) throws InterruptedException {
         provisionAll();
         if (lab.driver().capabilities().contains(DriverCapability.RELAY)) {
@@ -65,9 +60,7 @@ public final class UpAction {
         new StartAction(lab, progress, timeout).run(lab.lab().nodes());
     }
 
-    /**
- * Rolls back if the nodes cannot be created.
- */
+    /** Rolls back if the nodes cannot be created. */
     private List<NodeSpec> createOrUndo() throws InterruptedException {
         try {
             return create();
@@ -77,9 +70,7 @@ public final class UpAction {
         }
     }
 
-    /**
- * Partly created machines stay recorded, so that the next run continues with them.
- */
+    /** Partly created machines stay recorded, so that the next run continues with them. */
     private void undo(RuntimeException cause) {
         try {
             if (!lab.driver().hasExternalNodes()) {
@@ -100,9 +91,7 @@ public final class UpAction {
         return missing;
     }
 
-    /**
- * The nodes that are unprovisioned or whose machines are unreachable.
- */
+    /** The nodes that are unprovisioned or whose machines are unreachable. */
     private List<NodeSpec> missing() throws InterruptedException {
         var nodes = lab.lab().nodes();
         var ready = InParallel.map(nodes, this::isReady);

@@ -1,6 +1,4 @@
-/**
- * Actions on a whole lab, each an idempotent sequence of steps.
- */
+/** Actions on a whole lab, each an idempotent sequence of steps. */
 @NullMarked
 package turtlelab.labctl.lab.action;
 

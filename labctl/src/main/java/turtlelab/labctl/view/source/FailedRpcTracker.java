@@ -8,11 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import turtlelab.classroom.event.LabEvent;
-import turtlelab.join.base.Json;
+import turtlelab.common.base.Json;
 
-/**
- * A tracker of the client RPCs for which a node returned an error, read from its metrics.
- */
+/** A tracker of the client RPCs for which a node returned an error, read from its metrics. */
 final class FailedRpcTracker {
     static final String METRIC = "grpc_server_handled_total";
 
@@ -28,9 +26,7 @@ final class FailedRpcTracker {
         this.node = node;
     }
 
-    /**
- * The failures since the previous scrape; none for the first.
- */
+    /** The failures since the previous scrape; none for the first. */
     List<LabEvent.Moment> since(String metrics) {
         var now = count(metrics);
         var then = before.orElse(now);

@@ -7,21 +7,20 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import turtlelab.classroom.event.LabEvent;
-import turtlelab.join.base.Clock;
+import turtlelab.common.base.Clock;
 import turtlelab.labctl.client.AllKeysWatch;
 import turtlelab.labctl.client.NodeClient;
 
 /**
- * A watch on all keys at a healthy node. When keys change faster than a user can read, it cancels the watch and only counts, so that the view adds no work to a loaded cluster.
+ * A watch on all keys at a healthy node. When keys change faster than a user can read, it cancels
+ * the watch and only counts, so that the view adds no work to a loaded cluster.
  */
 final class KeyWatcher implements AutoCloseable {
     static final int REPLAY_REVISIONS = 10;
     static final int MAX_PER_SECOND = 50;
     static final int MAX_SHOWN_CHARS = 80;
 
-    /**
- * Each this many characters of a value count as one more change against the rate limit.
- */
+    /** Each this many characters of a value count as one more change against the rate limit. */
     private static final int CHARS_PER_CHANGE = 20_000;
 
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -39,16 +38,12 @@ final class KeyWatcher implements AutoCloseable {
         pollers = new PollerGroup(time);
     }
 
-    /**
- * The node being watched.
- */
+    /** The node being watched. */
     Optional<String> watched() {
         return watched;
     }
 
-    /**
- * Resumes the watch at this node, whose current revision the supplier returns.
- */
+    /** Resumes the watch at this node, whose current revision the supplier returns. */
     void watch(String name, NodeClient node, Supplier<Optional<Long>> revision) {
         boolean afterAGap = watched.isEmpty();
         close();
@@ -62,7 +57,8 @@ final class KeyWatcher implements AutoCloseable {
     private Duration follow(NodeClient node, Supplier<Optional<Long>> revision)
             throws InterruptedException {
         long now = revision.get().orElse(lastRevision);
-        boolean tooFast = lastRevision > 0 && now - lastRevision > MAX_PER_SECOND * BACKOFF.toSeconds();
+        boolean tooFast =
+                lastRevision > 0 && now - lastRevision > MAX_PER_SECOND * BACKOFF.toSeconds();
         skipTo(now);
         if (tooFast) { // a watch would get thousands before it could be closed
             return BACKOFF;
@@ -100,9 +96,7 @@ final class KeyWatcher implements AutoCloseable {
         return Duration.ZERO;
     }
 
-    /**
- * Publishes the changes, and returns their cost against the rate limit.
- */
+    /** Publishes the changes, and returns their cost against the rate limit. */
     private long publish(List<AllKeysWatch.Change> changes, int limit) {
         changes.stream().limit(limit).map(KeyWatcher::key).forEach(listener);
         if (changes.size() > limit) {
@@ -111,12 +105,15 @@ final class KeyWatcher implements AutoCloseable {
         if (!changes.isEmpty()) {
             lastRevision = changes.getLast().revision();
         }
-        return changes.stream().mapToLong(it -> 1 + it.value().orElse("").length() / CHARS_PER_CHANGE).sum();
+        return changes.stream()
+                .mapToLong(it -> 1 + it.value().orElse("").length() / CHARS_PER_CHANGE)
+                .sum();
     }
 
     private static LabEvent.Key key(AllKeysWatch.Change change) {
         var value = change.value().map(KeyWatcher::abbreviate);
-        return new LabEvent.Key(change.revision(), abbreviate(change.key()), value, change.leased());
+        return new LabEvent.Key(
+                change.revision(), abbreviate(change.key()), value, change.leased());
     }
 
     private static String abbreviate(String text) {
@@ -125,9 +122,7 @@ final class KeyWatcher implements AutoCloseable {
                 : text.substring(0, text.offsetByCodePoints(0, MAX_SHOWN_CHARS)) + "…";
     }
 
-    /**
- * Stops watching; a later watch resumes where this one stopped.
- */
+    /** Stops watching; a later watch resumes where this one stopped. */
     @Override
     public void close() {
         pollers.close();

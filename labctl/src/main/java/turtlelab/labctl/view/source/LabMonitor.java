@@ -9,12 +9,10 @@ import java.util.function.Supplier;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.LabEventSource;
 import turtlelab.classroom.journal.EventJournal;
-import turtlelab.join.base.Clock;
+import turtlelab.common.base.Clock;
 import turtlelab.labctl.lab.LiveLab;
 
-/**
- * A monitor that feeds a journal from a lab directory, where labs may be created and destroyed.
- */
+/** A monitor that feeds a journal from a lab directory, where labs may be created and destroyed. */
 public final class LabMonitor implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Duration FIRST_POLL_TIMEOUT = Duration.ofSeconds(5);
@@ -27,11 +25,15 @@ public final class LabMonitor implements AutoCloseable {
     private Optional<LabWatcher> watcher = Optional.empty();
 
     /**
- * Starts polling.
- * @param extraSources additional sources that need no lab
- */
+     * Starts polling.
+     *
+     * @param extraSources additional sources that need no lab
+     */
     public LabMonitor(
-            Supplier<Optional<LiveLab>> currentLab, EventJournal journal, Clock time, List<LabEventSource> extraSources) {
+            Supplier<Optional<LiveLab>> currentLab,
+            EventJournal journal,
+            Clock time,
+            List<LabEventSource> extraSources) {
         this.currentLab = currentLab;
         this.journal = journal;
 
@@ -40,9 +42,7 @@ public final class LabMonitor implements AutoCloseable {
         extraSources.forEach(source -> pollers.add(afterFirstPoll(source), journal::publish));
     }
 
-    /**
- * An earlier event would make the view report that there is no lab.
- */
+    /** An earlier event would make the view report that there is no lab. */
     private LabEventSource afterFirstPoll(LabEventSource source) {
         return listener -> {
             var _ = firstPoll.await(FIRST_POLL_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);

@@ -9,18 +9,16 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.journal.EventJournal;
+import turtlelab.common.client.RemoteMember;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.join.cluster.RemoteMember;
 import turtlelab.labctl.fault.FaultInjector;
-import turtlelab.labctl.fault.kind.Fault;
+import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.look.LabMembership;
-import turtlelab.labctl.motion.RaftEventSources;
+import turtlelab.labctl.lab.status.LabMembership;
 import turtlelab.labctl.render.ProgressReporter;
+import turtlelab.labctl.slowmotion.RaftEventSources;
 
-/**
- * The set of pollers for one lab, from its creation until it is destroyed.
- */
+/** The set of pollers for one lab, from its creation until it is destroyed. */
 final class LabWatcher implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(150);
     private static final Duration MEMBERS_INTERVAL = Duration.ofMillis(400);
@@ -48,9 +46,7 @@ final class LabWatcher implements AutoCloseable {
         always.add("members", this::pollMembersIfDue);
     }
 
-    /**
- * Adjusts the pollers to the current lab, and to whether the journal has readers.
- */
+    /** Adjusts the pollers to the current lab, and to whether the journal has readers. */
     void follow(LiveLab now) {
         lab = now;
         var current = namesIn(now);
@@ -68,7 +64,8 @@ final class LabWatcher implements AutoCloseable {
     }
 
     private void publishLab(LiveLab now) {
-        journal.publish(new LabEvent.Lab(now.lab().engine().id(), now.lab().driver(), namesIn(now)));
+        journal.publish(
+                new LabEvent.Lab(now.lab().engine().id(), now.lab().driver(), namesIn(now)));
     }
 
     private static List<String> namesIn(LiveLab lab) {
@@ -134,16 +131,15 @@ final class LabWatcher implements AutoCloseable {
     }
 
     private Duration pollMembersIfDue() {
-        var isRecent = membersPolledAt.filter(it -> lab.time().since(it).compareTo(MEMBERS_INTERVAL) < 0);
+        var isRecent =
+                membersPolledAt.filter(it -> lab.time().since(it).compareTo(MEMBERS_INTERVAL) < 0);
         if (isRecent.isEmpty()) {
             pollMembers();
         }
         return POLL_INTERVAL;
     }
 
-    /**
- * Queries the leader or, without one, the node with the highest applied index.
- */
+    /** Queries the leader or, without one, the node with the highest applied index. */
     private void pollMembers() {
         var view = journal.view();
         var furthest =

@@ -7,12 +7,13 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.LabEvent.Health;
+import turtlelab.common.base.Clock;
 import turtlelab.drivers.api.NodeProcess;
-import turtlelab.join.base.Clock;
 import turtlelab.labctl.client.NodeStatus;
 
 /**
- * A tracker that combines a node's process state, status response and Raft inspector. The inspector is more detailed and faster, so the status is published only when the inspector is silent.
+ * A tracker that combines a node's process state, status response and Raft inspector. The inspector
+ * is more detailed and faster, so the status is published only when the inspector is silent.
  */
 final class NodeHealthTracker {
     private static final Duration MAX_AGE = Duration.ofSeconds(1);
@@ -33,17 +34,13 @@ final class NodeHealthTracker {
         this.listener = listener;
     }
 
-    /**
- * Records a role reported by the Raft inspector.
- */
+    /** Records a role reported by the Raft inspector. */
     synchronized void onRole(LabEvent.Role role) {
         lastInspected = Optional.of(time.nanos());
         publish(role);
     }
 
-    /**
- * Records a status response, with the leader's name.
- */
+    /** Records a status response, with the leader's name. */
     synchronized void onStatus(NodeStatus now, Optional<String> leader) {
         status = Optional.of(now);
         if (hasInspector()) {
@@ -55,16 +52,12 @@ final class NodeHealthTracker {
                         name, Optional.empty(), now.commitIndex(), now.appliedIndex(), List.of()));
     }
 
-    /**
- * Records a failed status request.
- */
+    /** Records a failed status request. */
     synchronized void onNoResponse() {
         wasPolled = true;
     }
 
-    /**
- * Records the result of looking up the node's process.
- */
+    /** Records the result of looking up the node's process. */
     synchronized void onProcess(Optional<NodeProcess> process) {
         absence =
                 process.isEmpty()
@@ -79,9 +72,7 @@ final class NodeHealthTracker {
         report();
     }
 
-    /**
- * Records that the node's machine is unreachable.
- */
+    /** Records that the node's machine is unreachable. */
     synchronized void onMachineLost() {
         absence = Optional.empty();
         report();
@@ -91,9 +82,7 @@ final class NodeHealthTracker {
         return isFresh(lastInspected);
     }
 
-    /**
- * The node's revision; empty unless it is in contact with a leader.
- */
+    /** The node's revision; empty unless it is in contact with a leader. */
     synchronized Optional<Long> revision() {
         return status.filter(it -> isFresh(lastContact) && hasLeader && !it.isLearner())
                 .map(NodeStatus::revision);
@@ -106,16 +95,12 @@ final class NodeHealthTracker {
         listener.accept(Stream.concat(events, state().stream()).toList());
     }
 
-    /**
- * Publishes the current state, which also changes when the last response gets stale.
- */
+    /** Publishes the current state, which also changes when the last response gets stale. */
     synchronized void report() {
         state().ifPresent(it -> listener.accept(List.of(it)));
     }
 
-    /**
- * Empty until the first request has completed or timed out.
- */
+    /** Empty until the first request has completed or timed out. */
     private Optional<LabEvent> state() {
         if (absence.isPresent()) {
             return Optional.of(new LabEvent.Node(name, absence.get(), ""));

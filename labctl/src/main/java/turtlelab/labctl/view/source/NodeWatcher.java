@@ -15,7 +15,8 @@ import turtlelab.labctl.client.NodeStatus;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
- * The pollers for one node. They never request {@code /health}: that is a quorum read, and in etcd a log entry, so the view would show its own traffic.
+ * The pollers for one node. They never request {@code /health}: that is a quorum read, and in etcd
+ * a log entry, so the view would show its own traffic.
  */
 final class NodeWatcher implements AutoCloseable {
     private static final Duration FAST_POLL = Duration.ofMillis(140);
@@ -23,9 +24,7 @@ final class NodeWatcher implements AutoCloseable {
     private static final Duration SLOW_POLL = Duration.ofMillis(900);
     private static final Duration METRICS_POLL = Duration.ofSeconds(3);
 
-    /**
- * Finding a remote process is expensive, so the pause is this multiple of the time it took.
- */
+    /** Finding a remote process is expensive, so the pause is this multiple of the time it took. */
     private static final int BACKOFF_FACTOR = 10;
 
     private final Supplier<LiveLab> lab;
@@ -38,9 +37,10 @@ final class NodeWatcher implements AutoCloseable {
     private final Semaphore newFailures = new Semaphore(0);
 
     /**
- * Starts polling.
- * @param names member names by ID, shared by all watchers
- */
+     * Starts polling.
+     *
+     * @param names member names by ID, shared by all watchers
+     */
     NodeWatcher(
             Supplier<LiveLab> lab,
             NodeSpec node,
@@ -65,9 +65,7 @@ final class NodeWatcher implements AutoCloseable {
         pollers.add("failures", this::awaitFailures);
     }
 
-    /**
- * Signals that the Raft inspector has counted failed RPCs.
- */
+    /** Signals that the Raft inspector has counted failed RPCs. */
     void signalFailures() {
         newFailures.release();
     }
@@ -79,9 +77,7 @@ final class NodeWatcher implements AutoCloseable {
         return METRICS_POLL;
     }
 
-    /**
- * Reports the first failure at once, and later ones in batches.
- */
+    /** Reports the first failure at once, and later ones in batches. */
     private Duration awaitFailures() throws InterruptedException {
         if (!newFailures.tryAcquire(1, TimeUnit.MINUTES)) {
             return Duration.ZERO;
@@ -98,7 +94,11 @@ final class NodeWatcher implements AutoCloseable {
     }
 
     private Duration pollStatus() {
-        lab.get().client(node).status().toOptional().ifPresentOrElse(this::onStatus, health::onNoResponse);
+        lab.get()
+                .client(node)
+                .status()
+                .toOptional()
+                .ifPresentOrElse(this::onStatus, health::onNoResponse);
         return !health.hasInspector() ? FAST_POLL : SLOW_POLL;
     }
 

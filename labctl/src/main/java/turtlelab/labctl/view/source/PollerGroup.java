@@ -7,12 +7,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.LabEventSource;
+import turtlelab.common.base.Clock;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.base.Clock;
 
-/**
- * A group of polling threads that are stopped together.
- */
+/** A group of polling threads that are stopped together. */
 final class PollerGroup implements AutoCloseable {
     private static final Duration RETRY_DELAY = Duration.ofMillis(500);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(3);
@@ -20,13 +18,9 @@ final class PollerGroup implements AutoCloseable {
     private final Clock time;
     private final List<Thread> threads = new ArrayList<>();
 
-    /**
- * A task that is run repeatedly.
- */
+    /** A task that is run repeatedly. */
     interface Poller {
-        /**
- * Polls once; returns the delay before the next poll.
- */
+        /** Polls once; returns the delay before the next poll. */
         Duration poll() throws InterruptedException;
     }
 
@@ -38,9 +32,7 @@ final class PollerGroup implements AutoCloseable {
         threads.add(Thread.ofVirtual().name("view-" + name).start(() -> repeat(poller)));
     }
 
-    /**
- * Adds a source, which is restarted whenever it returns.
- */
+    /** Adds a source, which is restarted whenever it returns. */
     void add(LabEventSource source, Consumer<LabEvent> listener) {
         add(
                 "source",
@@ -68,9 +60,7 @@ final class PollerGroup implements AutoCloseable {
         }
     }
 
-    /**
- * Stops the threads and waits for them.
- */
+    /** Stops the threads and waits for them. */
     @Override
     public void close() {
         threads.forEach(Thread::interrupt);

@@ -1,6 +1,4 @@
-/**
- * The event sources of a lab's live view. None of them causes Raft messages or writes.
- */
+/** The event sources of a lab's live view. None of them causes Raft messages or writes. */
 @NullMarked
 package turtlelab.labctl.view.source;
 

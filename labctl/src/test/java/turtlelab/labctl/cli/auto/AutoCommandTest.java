@@ -12,16 +12,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.ctl.stage.EtcdProcess;
-import turtlelab.join.auto.AutoKeys;
-import turtlelab.join.cluster.GatewayCluster;
-import turtlelab.join.cluster.RemoteKeySpace;
-import turtlelab.labctl.stage.LabctlRun;
-import turtlelab.labctl.stage.RecordingDriver;
+import turtlelab.common.client.GatewayCluster;
+import turtlelab.common.client.RemoteKeySpace;
+import turtlelab.common.membership.auto.AutoKeys;
+import turtlelab.etcdctl.fixture.EtcdProcess;
+import turtlelab.labctl.fixture.LabctlRun;
+import turtlelab.labctl.fixture.RecordingDriver;
 
-/**
- * Tests of the commands against a real etcd, where no reconciler runs and keys stay as written.
- */
+/** Tests of the commands against a real etcd, where no reconciler runs and keys stay as written. */
 class AutoCommandTest {
     @TempDir static Path folder;
     private static EtcdProcess etcd;
@@ -32,7 +30,9 @@ class AutoCommandTest {
         assumeTrue(EtcdProcess.isInstalled(), "skipped: no /usr/bin/etcd (apt: etcd-server)");
         etcd = EtcdProcess.start(folder, "h1", "127.2.61.1", "--initial-cluster=h1=" + peer(1));
         assertThat(etcd.isHealthyWithin(30)).isTrue();
-        keys = new RemoteKeySpace(new GatewayCluster(List.of(etcd.clientUrl()), Duration.ofSeconds(5)));
+        keys =
+                new RemoteKeySpace(
+                        new GatewayCluster(List.of(etcd.clientUrl()), Duration.ofSeconds(5)));
         keys.put(AutoKeys.NOMINATED + "h1", peer(1), 0);
         for (int number = 1; number <= 3; number++) {
             keys.put(AutoKeys.NAME + "h" + number, "mark", 0);
@@ -78,9 +78,7 @@ class AutoCommandTest {
                 .contains("\"wanted\":3", "\"name\":\"h2\",\"state\":\"volunteer\"");
     }
 
-    /**
- * A nomination lingers briefly after its member is removed.
- */
+    /** A nomination lingers briefly after its member is removed. */
     @Test
     void aHostWhoseTimeToStartIsOverIsNotNominatedAnyMore() throws Exception {
         keys.put(AutoKeys.NOMINATED + "h2", peer(2), 0);
@@ -96,7 +94,8 @@ class AutoCommandTest {
         var two = auto("size", "2");
         assertThat(two.exitCode()).isZero();
         assertThat(two.out()).isEqualTo("2\n");
-        assertThat(two.err()).contains("the desired size is set", "hint: 2 members are worse than 1");
+        assertThat(two.err())
+                .contains("the desired size is set", "hint: 2 members are worse than 1");
         assertThat(keys.get(AutoKeys.SIZE_2016).orElseThrow().value()).isEqualTo("2");
         for (var nonsense : List.of("0", "many", "65539")) {
             var refused = auto("size", nonsense);

@@ -12,16 +12,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import turtlelab.join.base.Clock;
-import turtlelab.join.base.Json;
-import turtlelab.join.tls.CertifiedKey;
-import turtlelab.join.tls.Pem;
-import turtlelab.labctl.stage.LabctlRun;
-import turtlelab.labctl.stage.RecordingDriver;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.Json;
+import turtlelab.common.tls.CertifiedKey;
+import turtlelab.common.tls.Pem;
+import turtlelab.labctl.fixture.LabctlRun;
+import turtlelab.labctl.fixture.RecordingDriver;
 
-/**
- * Tests of certificates without a running lab; the manual's examples cover a running one.
- */
+/** Tests of certificates without a running lab; the manual's examples cover a running one. */
 class CertsCommandTest {
     @TempDir Path folder;
 
@@ -63,7 +61,8 @@ class CertsCommandTest {
         "other-host, for another host",
         "other-authority, of another authority"
     })
-    void anInvalidCertificateIsFoundAndRenewedWithItsKey(String defect, String message) throws IOException {
+    void anInvalidCertificateIsFoundAndRenewedWithItsKey(String defect, String message)
+            throws IOException {
         var key = Files.readString(file("turtle2-peer.key"));
         certs("spoil turtle2-peer --as " + defect);
         assertThat(defects()).singleElement().asString().startsWith("turtle2-peer " + message);

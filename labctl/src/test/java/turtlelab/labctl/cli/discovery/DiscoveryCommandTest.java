@@ -13,16 +13,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import turtlelab.join.base.Clock;
-import turtlelab.join.base.SimpleHttp;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.SimpleHttp;
 import turtlelab.labctl.discovery.DiscoveryServer;
 import turtlelab.labctl.discovery.DiscoveryTokenStore;
-import turtlelab.labctl.stage.LabctlRun;
-import turtlelab.labctl.stage.RecordingDriver;
+import turtlelab.labctl.fixture.LabctlRun;
+import turtlelab.labctl.fixture.RecordingDriver;
 
-/**
- * Tests of {@code labctl discovery} from a new user's point of view.
- */
+/** Tests of {@code labctl discovery} from a new user's point of view. */
 class DiscoveryCommandTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -64,7 +62,8 @@ class DiscoveryCommandTest {
     void aTokenIsMadeShownAndCorrected() throws Exception {
         var token = token();
         assertThat(token).matches(service.url() + "/[0-9a-f]{32}");
-        SimpleHttp.send(SimpleHttp.Request.putForm(token + "/abc", "value=n1=http://h:2380"), TIMEOUT);
+        SimpleHttp.send(
+                SimpleHttp.Request.putForm(token + "/abc", "value=n1=http://h:2380"), TIMEOUT);
 
         var shown = discovery("show", token);
         assertThat(shown.exitCode()).isZero();

@@ -18,19 +18,17 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.Record;
-import turtlelab.join.base.Clock;
+import turtlelab.common.base.Clock;
 import turtlelab.labctl.dns.NodeRecords;
-import turtlelab.labctl.dns.server.DnsServer;
 import turtlelab.labctl.dns.server.DnsFaults;
+import turtlelab.labctl.dns.server.DnsServer;
 import turtlelab.labctl.dns.server.DnsZone;
+import turtlelab.labctl.fixture.LabctlRun;
+import turtlelab.labctl.fixture.RecordingDriver;
+import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.Ports;
-import turtlelab.labctl.stage.LabctlRun;
-import turtlelab.labctl.stage.RecordingDriver;
-import turtlelab.labctl.stage.TestLabs;
 
-/**
- * Tests of what {@code labctl dns-cluster} creates, and what is left when a step fails.
- */
+/** Tests of what {@code labctl dns-cluster} creates, and what is left when a step fails. */
 class DnsClusterCommandTest {
     @TempDir Path folder;
     private final RecordingDriver driver = new RecordingDriver();
@@ -71,9 +69,7 @@ class DnsClusterCommandTest {
         return "127.2.83.1:" + server.address().getPort();
     }
 
-    /**
- * Excludes the zone's apex records.
- */
+    /** Excludes the zone's apex records. */
     private List<Record> published() {
         return zone.records(Duration.ZERO).stream()
                 .filter(it -> it.rdataToString().contains("127.2.83") || isService(it))
@@ -130,9 +126,7 @@ class DnsClusterCommandTest {
         assertThat(published()).hasSize(9);
     }
 
-    /**
- * The command waits for the nodes to respond, so that doctor can report the split at once.
- */
+    /** The command waits for the nodes to respond, so that doctor can report the split at once. */
     @Test
     void oneByOneReturnsWhenEachNodeResponds() {
         var made = create("--one-by-one");
@@ -163,9 +157,7 @@ class DnsClusterCommandTest {
         assertThat(driver.running()).isEmpty();
     }
 
-    /**
- * It fails without waiting or creating anything, and the suggested command works.
- */
+    /** It fails without waiting or creating anything, and the suggested command works. */
     @Test
     void staleRecordsAreRefusedAtOnceWithTheFix() {
         var gone = "etcd-0123456789abcdef0123456789abcdef";

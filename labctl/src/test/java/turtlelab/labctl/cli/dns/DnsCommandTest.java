@@ -12,17 +12,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import turtlelab.join.base.Clock;
+import turtlelab.common.base.Clock;
 import turtlelab.labctl.dns.NodeRecords;
-import turtlelab.labctl.dns.server.DnsServer;
 import turtlelab.labctl.dns.server.DnsFaults;
+import turtlelab.labctl.dns.server.DnsServer;
 import turtlelab.labctl.dns.server.DnsZone;
-import turtlelab.labctl.stage.LabctlRun;
-import turtlelab.labctl.stage.RecordingDriver;
+import turtlelab.labctl.fixture.LabctlRun;
+import turtlelab.labctl.fixture.RecordingDriver;
 
-/**
- * Tests of {@code labctl dns} from a new user's point of view.
- */
+/** Tests of {@code labctl dns} from a new user's point of view. */
 class DnsCommandTest {
     @TempDir Path folder;
     private DnsServer server;
@@ -32,9 +30,7 @@ class DnsCommandTest {
     void open() {
         var time = Clock.SYSTEM;
         var zone = new DnsZone(NodeRecords.name("lab.test"), 1, time);
-        server =
-                DnsServer.open(
-                        new InetSocketAddress("127.2.79.1", 0), zone, DnsFaults.NONE, time);
+        server = DnsServer.open(new InetSocketAddress("127.2.79.1", 0), zone, DnsFaults.NONE, time);
         at = "127.2.79.1:" + server.address().getPort();
     }
 

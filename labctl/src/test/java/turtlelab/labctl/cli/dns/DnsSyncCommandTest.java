@@ -14,17 +14,18 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.Record;
-import turtlelab.join.base.Clock;
+import turtlelab.common.base.Clock;
 import turtlelab.labctl.dns.NodeRecords;
-import turtlelab.labctl.dns.server.DnsServer;
 import turtlelab.labctl.dns.server.DnsFaults;
+import turtlelab.labctl.dns.server.DnsServer;
 import turtlelab.labctl.dns.server.DnsZone;
-import turtlelab.labctl.stage.LabctlRun;
-import turtlelab.labctl.stage.RecordingDriver;
-import turtlelab.labctl.stage.TestLabs;
+import turtlelab.labctl.fixture.LabctlRun;
+import turtlelab.labctl.fixture.RecordingDriver;
+import turtlelab.labctl.fixture.TestLabs;
 
 /**
- * Tests of {@code labctl dns sync --watch} during outages of the name server and the lab. One scripted step runs between polls, followed at the end by Ctrl-C.
+ * Tests of {@code labctl dns sync --watch} during outages of the name server and the lab. One
+ * scripted step runs between polls, followed at the end by Ctrl-C.
  */
 class DnsSyncCommandTest {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
@@ -53,9 +54,7 @@ class DnsSyncCommandTest {
         server = DnsServer.open(address, zone, DnsFaults.NONE, Clock.SYSTEM);
     }
 
-    /**
- * A clock that runs the next step between two polls, and interrupts when none is left.
- */
+    /** A clock that runs the next step between two polls, and interrupts when none is left. */
     private final class ScriptedClock implements Clock {
         @Override
         public long nanos() {

@@ -10,15 +10,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import turtlelab.ctl.SingleEtcd;
-import turtlelab.join.base.Clock;
-import turtlelab.join.base.Json;
-import turtlelab.labctl.stage.LabctlRun;
-import turtlelab.labctl.stage.RecordingDriver;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.Json;
+import turtlelab.etcdctl.SingleEtcd;
+import turtlelab.labctl.fixture.LabctlRun;
+import turtlelab.labctl.fixture.RecordingDriver;
 
-/**
- * Tests against a real etcd as an external cluster.
- */
+/** Tests against a real etcd as an external cluster. */
 class CheckCommandTest {
     private static SingleEtcd etcd;
     @TempDir Path folder;

@@ -11,16 +11,16 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.classroom.lesson.progress.LessonProgress;
-import turtlelab.labctl.cli.open.ExitCodes;
+import turtlelab.classroom.lesson.LessonProgress;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.fixture.LabctlRun;
+import turtlelab.labctl.fixture.RecordingDriver;
+import turtlelab.labctl.fixture.TestLabs;
+import turtlelab.labctl.lab.CommandLog;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.ProgramLocator;
-import turtlelab.labctl.lab.commands.CommandLog;
-import turtlelab.labctl.lesson.ProgressStore;
 import turtlelab.labctl.lesson.LessonChecker;
-import turtlelab.labctl.stage.LabctlRun;
-import turtlelab.labctl.stage.RecordingDriver;
-import turtlelab.labctl.stage.TestLabs;
+import turtlelab.labctl.lesson.ProgressStore;
 
 class LessonCommandTest {
     private static final String RULES =
@@ -86,7 +86,10 @@ class LessonCommandTest {
         assertThat(labctl("lesson check --all").out()).contains("It runs.");
         assertThat(done("lesson hint")).contains("First.").doesNotContain("Second.");
         assertThat(store().progress().orElseThrow())
-                .extracting(LessonProgress::attempts, LessonProgress::failedInARow, LessonProgress::hints)
+                .extracting(
+                        LessonProgress::attempts,
+                        LessonProgress::failedInARow,
+                        LessonProgress::hints)
                 .containsExactly(2, 2, 1);
 
         done("kill turtle3");
@@ -161,7 +164,9 @@ class LessonCommandTest {
     void aStepThatNeedsAnEtcdIsReadWhereThereIsNone() throws Exception {
         done("lesson start course");
         var lab = new LabFolder(folder.resolve(".lab"));
-        var lessonChecker = new LessonChecker(lab, Optional::empty, new ProgramLocator(Optional.empty(), List.of()));
+        var lessonChecker =
+                new LessonChecker(
+                        lab, Optional::empty, new ProgramLocator(Optional.empty(), List.of()));
         var state = lessonChecker.check().orElseThrow();
         assertThat(state.isRecorded()).isTrue();
         assertThat(state.event(Optional.empty()).unmet()).isEmpty();

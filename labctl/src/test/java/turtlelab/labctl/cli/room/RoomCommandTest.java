@@ -17,20 +17,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.classroom.room.message.RoomAddress;
-import turtlelab.classroom.room.roll.RoomRoster;
-import turtlelab.classroom.room.roll.RosterRow;
+import turtlelab.classroom.room.roster.RoomRoster;
+import turtlelab.classroom.room.roster.RosterRow;
 import turtlelab.classroom.room.teacher.RoomServer;
-import turtlelab.join.base.Clock;
-import turtlelab.join.base.Deadline;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.Deadline;
 import turtlelab.labctl.cli.Labctl;
+import turtlelab.labctl.fixture.LabctlRun;
+import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lesson.ProgressStore;
-import turtlelab.labctl.stage.LabctlRun;
-import turtlelab.labctl.stage.RecordingDriver;
 
-/**
- * Tests of the learner's and teacher's commands, with a real room and a real agent process.
- */
+/** Tests of the learner's and teacher's commands, with a real room and a real agent process. */
 @Timeout(120)
 class RoomCommandTest {
     @TempDir Path home;
@@ -43,7 +41,8 @@ class RoomCommandTest {
         Files.writeString(home.resolve("lab.yaml"), "");
         roomAgent = new RoomAgent(seat());
         var room = new RoomAgent(new LabFolder(home.resolve(".lab"))).room();
-        roomRoster = new RoomRoster(room.store(), Map.of(), InstantSource.system(), new SecureRandom());
+        roomRoster =
+                new RoomRoster(room.store(), Map.of(), InstantSource.system(), new SecureRandom());
         server = RoomServer.open(RoomAddress.parse("127.2.80.2:0"), roomRoster, room, Clock.SYSTEM);
     }
 
@@ -58,7 +57,9 @@ class RoomCommandTest {
     }
 
     private LabctlRun labctl(String line) {
-        var words = line.replace("ROOM", server.address().toString()).replace("CODE", roomRoster.code());
+        var words =
+                line.replace("ROOM", server.address().toString())
+                        .replace("CODE", roomRoster.code());
         try (var driver = new RecordingDriver()) {
             return LabctlRun.labctl(home, driver, words.split(" ", -1));
         }
@@ -90,7 +91,9 @@ class RoomCommandTest {
 
         assertThat(labctl("room leave Bye. --seat 7").exitCode()).isZero();
         assertThat(home.resolve(".lab-7-room")).doesNotExist();
-        assertThat(roomRoster.rows()).extracting(RosterRow::remark).containsExactly("has left: Bye.");
+        assertThat(roomRoster.rows())
+                .extracting(RosterRow::remark)
+                .containsExactly("has left: Bye.");
         server.close();
         assertThat(labctl("room show --csv").out()).endsWith("\r\n1,Ada,,0,0,0,0\r\n");
     }

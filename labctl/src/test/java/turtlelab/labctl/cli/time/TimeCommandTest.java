@@ -11,16 +11,14 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.join.motion.ClockSpeed;
-import turtlelab.labctl.lab.LabFolder;
+import turtlelab.common.labclock.ClockSpeed;
+import turtlelab.labctl.fixture.LabctlRun;
+import turtlelab.labctl.fixture.RecordingDriver;
+import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.FaultDaemonProcess;
-import turtlelab.labctl.stage.LabctlRun;
-import turtlelab.labctl.stage.RecordingDriver;
-import turtlelab.labctl.stage.TestLabs;
+import turtlelab.labctl.lab.LabFolder;
 
-/**
- * Tests of what {@code labctl time} refuses, and of other commands in a slowed lab.
- */
+/** Tests of what {@code labctl time} refuses, and of other commands in a slowed lab. */
 class TimeCommandTest {
     @TempDir Path folder;
     @AutoClose private final RecordingDriver driver = new RecordingDriver();

@@ -10,10 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import turtlelab.join.base.Clock;
-import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.stage.LabctlRun;
-import turtlelab.labctl.stage.RecordingDriver;
+import turtlelab.common.base.Clock;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.fixture.LabctlRun;
+import turtlelab.labctl.fixture.RecordingDriver;
 
 class ViewCommandTest {
     @TempDir Path folder;

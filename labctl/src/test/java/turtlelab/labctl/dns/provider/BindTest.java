@@ -14,22 +14,18 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.TSIG;
-import turtlelab.join.base.Clock;
-import turtlelab.join.base.Deadline;
-import turtlelab.join.srv.DnsLookupException;
-import turtlelab.join.srv.DnsJavaResolver;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.Deadline;
+import turtlelab.common.discovery.dns.DnsJavaResolver;
+import turtlelab.common.discovery.dns.DnsLookupException;
 import turtlelab.labctl.dns.NodeRecords;
 import turtlelab.labctl.lab.Ports;
 
-/**
- * Tests publishing to a real BIND server that requires signed updates.
- */
+/** Tests publishing to a real BIND server that requires signed updates. */
 class BindTest {
     private static final Path NAMED = Path.of("/usr/sbin/named");
 
-    /**
- * BIND listens only on addresses assigned to an interface, not on any loopback address.
- */
+    /** BIND listens only on addresses assigned to an interface, not on any loopback address. */
     private static final InetSocketAddress SERVER =
             new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 5355);
 

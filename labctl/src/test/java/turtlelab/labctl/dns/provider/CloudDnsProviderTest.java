@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import turtlelab.common.base.RecordingClock;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.join.base.RecordingClock;
 import turtlelab.labctl.dns.NodeRecords;
 import turtlelab.labctl.lab.Ports;
 
@@ -45,9 +45,7 @@ class CloudDnsProviderTest {
         assertThat(fake.records.values()).allMatch(it -> it.path("ttl").asLong() == 600);
     }
 
-    /**
- * Deleting the first record with that name would delete another node's.
- */
+    /** Deleting the first record with that name would delete another node's. */
     @Test
     void onlyTheNodesOwnRecordsAreRemoved() {
         cloud().add(records.of("n1", "127.0.0.2"));
@@ -77,11 +75,17 @@ class CloudDnsProviderTest {
 
     @Test
     void aRejectionIncludesTheApiError() {
-        assertThatThrownBy(() -> CloudDnsProvider.open(fake.account("wrong"), "lab.test", new RecordingClock()))
+        assertThatThrownBy(
+                        () ->
+                                CloudDnsProvider.open(
+                                        fake.account("wrong"), "lab.test", new RecordingClock()))
                 .isInstanceOf(LabException.class)
                 .hasMessageContaining("who are you")
                 .hasMessageNotContaining("wrong");
-        assertThatThrownBy(() -> CloudDnsProvider.open(fake.account("secret"), "other.test", new RecordingClock()))
+        assertThatThrownBy(
+                        () ->
+                                CloudDnsProvider.open(
+                                        fake.account("secret"), "other.test", new RecordingClock()))
                 .hasMessageContaining("has no zone 'other.test'");
     }
 

@@ -13,9 +13,7 @@ import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * A fake Cloudflare-compatible DNS API with one zone, which counts and rate-limits requests.
- */
+/** A fake Cloudflare-compatible DNS API with one zone, which counts and rate-limits requests. */
 final class FakeCloudDns implements AutoCloseable {
     private static final JsonMapper JSON = new JsonMapper();
     private static final String RECORDS = "/client/v4/zones/z1/dns_records";
@@ -55,7 +53,10 @@ final class FakeCloudDns implements AutoCloseable {
             return;
         }
         if (!"secret".equals(exchange.getRequestHeaders().getFirst("X-Auth-Key"))) {
-            respond(exchange, 403, "{\"success\":false,\"errors\":[{\"message\":\"who are you\"}]}");
+            respond(
+                    exchange,
+                    403,
+                    "{\"success\":false,\"errors\":[{\"message\":\"who are you\"}]}");
             return;
         }
         var path = exchange.getRequestURI().getPath();

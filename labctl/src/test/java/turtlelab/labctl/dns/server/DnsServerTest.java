@@ -30,15 +30,15 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
-import turtlelab.join.base.RecordingClock;
-import turtlelab.join.srv.DnsLookupException;
-import turtlelab.join.srv.DnsJavaResolver;
+import turtlelab.common.base.RecordingClock;
+import turtlelab.common.discovery.dns.DnsJavaResolver;
+import turtlelab.common.discovery.dns.DnsLookupException;
 import turtlelab.labctl.dns.DnsReadinessCheck;
 import turtlelab.labctl.dns.NodeRecords;
 import turtlelab.labctl.dns.provider.Rfc2136Provider;
-import turtlelab.labctl.fault.kind.TargetResolver;
-import turtlelab.labctl.fault.kind.EffectiveFaults;
-import turtlelab.labctl.fault.kind.FaultSpec;
+import turtlelab.labctl.fault.model.EffectiveFaults;
+import turtlelab.labctl.fault.model.FaultSpec;
+import turtlelab.labctl.fault.model.TargetResolver;
 import turtlelab.labctl.lab.Ports;
 
 class DnsServerTest {
@@ -110,9 +110,7 @@ class DnsServerTest {
         assertThat(query("lab.test", Type.NS).getSection(Section.ANSWER)).hasSize(1);
     }
 
-    /**
- * Otherwise a TCP client would keep using a server that was closed.
- */
+    /** Otherwise a TCP client would keep using a server that was closed. */
     @Test
     void closingTheServerClosesItsConnections() throws IOException {
         zone.add(records.of("n1", "127.0.0.2"));
@@ -152,8 +150,12 @@ class DnsServerTest {
                         Duration.ZERO));
         time.pause(Duration.ofMinutes(1));
         zone.add(records.of("n1", "127.0.0.2"));
-        var stale = DnsJavaResolver.at(server.address(), Optional.of("127.2.31.9"), Duration.ofSeconds(2));
-        var fresh = DnsJavaResolver.at(server.address(), Optional.of("127.2.31.8"), Duration.ofSeconds(2));
+        var stale =
+                DnsJavaResolver.at(
+                        server.address(), Optional.of("127.2.31.9"), Duration.ofSeconds(2));
+        var fresh =
+                DnsJavaResolver.at(
+                        server.address(), Optional.of("127.2.31.8"), Duration.ofSeconds(2));
         assertThat(fresh.addresses("n1.lab.test")).containsExactly("127.0.0.2");
         assertThatThrownBy(() -> stale.addresses("n1.lab.test"))
                 .isInstanceOf(DnsLookupException.class)
@@ -195,7 +197,8 @@ class DnsServerTest {
         var dns = DnsJavaResolver.at(server.address(), Optional.empty(), Duration.ofSeconds(2));
         assertThat(dns.negativeTtl("lab.test")).contains(Duration.ofSeconds(7));
         var missing =
-                new DnsReadinessCheck("lab.test", 1, time).missing(new DnsReadinessCheck.Observer("n1", dns));
+                new DnsReadinessCheck("lab.test", 1, time)
+                        .missing(new DnsReadinessCheck.Observer("n1", dns));
         assertThat(missing)
                 .isNotEmpty()
                 .allMatch(line -> line.endsWith("(a miss may be cached for 7 s)"));
@@ -207,7 +210,8 @@ class DnsServerTest {
         var answer = query("a.lab.test", Type.A);
         assertThat(answer.getSection(Section.ANSWER)).allMatch(it -> it.getType() == Type.CNAME);
         var dns = DnsJavaResolver.at(server.address(), Optional.empty(), Duration.ofSeconds(1));
-        assertThatThrownBy(() -> dns.addresses("a.lab.test")).isInstanceOf(DnsLookupException.class);
+        assertThatThrownBy(() -> dns.addresses("a.lab.test"))
+                .isInstanceOf(DnsLookupException.class);
     }
 
     private static Record alias(String from, String to) {
@@ -300,7 +304,9 @@ class DnsServerTest {
 
     private static DnsFaults faultsOf(String fault) {
         return DnsFaults.NONE.combinedWith(
-                new EffectiveFaults(List.of(new TargetResolver(List.of()).fault(FaultSpec.parse(fault), 1, 0)), 0));
+                new EffectiveFaults(
+                        List.of(new TargetResolver(List.of()).fault(FaultSpec.parse(fault), 1, 0)),
+                        0));
     }
 
     @Test

@@ -12,18 +12,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.labctl.fault.KillFault;
+import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
-import turtlelab.labctl.lab.look.NodeHealth;
-import turtlelab.labctl.lab.look.LabStatus;
-import turtlelab.labctl.lab.look.NodeReport;
+import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.NodeHealth;
+import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.render.ProgressReporter;
-import turtlelab.labctl.stage.TestLabs;
 
-/**
- * Tests with real etcd processes that labctl's assumptions about nodes also hold for etcd.
- */
+/** Tests with real etcd processes that labctl's assumptions about nodes also hold for etcd. */
 class EtcdLabTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -53,7 +51,12 @@ class EtcdLabTest {
     void aLabIsCreatedGrownBrokenAndHealed() throws InterruptedException {
         new UpAction(lab, ProgressReporter.silent(), TIMEOUT).run();
         assertThat(LabStatus.probe(lab).leader()).isPresent();
-        var second = new AddNodeAction(lab, ProgressReporter.silent(), AddNodeAction.Options.learnerFirst(TIMEOUT)).run("turtle2");
+        var second =
+                new AddNodeAction(
+                                lab,
+                                ProgressReporter.silent(),
+                                AddNodeAction.Options.learnerFirst(TIMEOUT))
+                        .run("turtle2");
         assertThat(LabStatus.probe(lab).allHealthy()).isTrue();
 
         var kill = new KillFault(lab, second);
@@ -61,7 +64,8 @@ class EtcdLabTest {
         assertThat(LabStatus.probe(lab).reports())
                 .extracting(NodeReport::health)
                 .containsExactly(NodeHealth.UNHEALTHY, NodeHealth.STOPPED);
-        new StartAction(lab, ProgressReporter.silent(), Duration.ofMinutes(1)).run(List.of(kill.node()));
+        new StartAction(lab, ProgressReporter.silent(), Duration.ofMinutes(1))
+                .run(List.of(kill.node()));
         assertThat(LabStatus.probe(lab).allHealthy()).isTrue();
     }
 }

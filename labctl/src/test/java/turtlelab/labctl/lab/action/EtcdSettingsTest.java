@@ -7,16 +7,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.setting.LabSettings;
-import turtlelab.labctl.stage.TestLabs;
 
-/**
- * Tests that real etcd receives the lab's settings.
- */
+/** Tests that real etcd receives the lab's settings. */
 class EtcdSettingsTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -29,7 +27,8 @@ class EtcdSettingsTest {
                 ProgramLocator.ofThisMachine(System.getenv()).onPath("etcd").isPresent(),
                 "skipped: no etcd on the PATH (apt install etcd-server)");
         var one = TestLabs.threeTurtles(86).withNodes(1);
-        var settings = LabSettings.NONE.with("quota-backend-bytes", "16M").with("log-level", "debug");
+        var settings =
+                LabSettings.NONE.with("quota-backend-bytes", "16M").with("log-level", "debug");
         var state = new LabFolder(folder.resolve(".lab"));
         var lab = LiveLab.on(one.withSettings(settings), state);
         try {

@@ -13,18 +13,18 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.Deadline;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.LocalShell;
+import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.local.LocalDriver;
-import turtlelab.join.base.Clock;
-import turtlelab.join.base.Deadline;
+import turtlelab.labctl.fixture.RecordedProgress;
+import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Signal;
-import turtlelab.labctl.stage.RecordedProgress;
-import turtlelab.labctl.stage.TestLabs;
 
 /** Labs whose folders are moved and copied, with a daemon that writes a line when it starts. */
 class RelocationNoticeTest {
@@ -68,9 +68,7 @@ class RelocationNoticeTest {
         return opened;
     }
 
-    /**
- * Starts the daemon for the nth time on this data.
- */
+    /** Starts the daemon for the nth time on this data. */
     private void launch(LiveLab where, int times) throws InterruptedException {
         where.launch(turtle);
         var keys = where.driver().location(turtle).data().resolve("keys");
@@ -96,7 +94,8 @@ class RelocationNoticeTest {
 
     private LiveLab copy() throws IOException {
         var copy = folder.resolve("copy");
-        new LocalShell(TIMEOUT).expect(ShellCommand.of("cp", "-r", old.toString(), copy.toString()));
+        new LocalShell(TIMEOUT)
+                .expect(ShellCommand.of("cp", "-r", old.toString(), copy.toString()));
         return open(copy);
     }
 
@@ -150,8 +149,9 @@ class RelocationNoticeTest {
     }
 
     /**
- * Earlier releases started afresh at the old path, so the user must learn of data written there.
- */
+     * Earlier releases started afresh at the old path, so the user must learn of data written
+     * there.
+     */
     @Test
     void dataWrittenToTheOldPathIsReported() throws Exception {
         stop(lab);
@@ -160,13 +160,10 @@ class RelocationNoticeTest {
         new RelocationNotice(moved, progress).print(List.of());
         assertThat(progress.told())
                 .last()
-                .isEqualTo(
-                        "data written to %s/.lab since the move stays there".formatted(old));
+                .isEqualTo("data written to %s/.lab since the move stays there".formatted(old));
     }
 
-    /**
- * A custom data dir does not indicate a move.
- */
+    /** A custom data dir does not indicate a move. */
     @Test
     void dataThatAUserKeepsElsewhereStayThere() throws Exception {
         stop(lab);

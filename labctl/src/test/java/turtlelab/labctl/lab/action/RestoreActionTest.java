@@ -12,15 +12,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.drivers.Drivers;
+import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.ProgressReporter;
-import turtlelab.labctl.stage.TestLabs;
 
-/**
- * Tests restoring a new lab with etcd's tool, replaced by a script that records its arguments.
- */
+/** Tests restoring a new lab with etcd's tool, replaced by a script that records its arguments. */
 class RestoreActionTest {
     private static final String TOOL =
             """
@@ -98,9 +96,7 @@ class RestoreActionTest {
                 .hasMessageContaining("is the data dir of a turtled");
     }
 
-    /**
- * The file names the arguments on which the tool fails.
- */
+    /** The file names the arguments on which the tool fails. */
     private void restore(String failsAt) throws Exception {
         var file = Files.writeString(folder.resolve("backup.db"), failsAt);
         new RestoreAction(lab, ProgressReporter.silent()).from(file);

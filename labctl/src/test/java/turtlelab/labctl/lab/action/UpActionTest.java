@@ -12,14 +12,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.drivers.exec.CommandFailedException;
+import turtlelab.labctl.fixture.RecordingDriver;
+import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.ProgressReporter;
-import turtlelab.labctl.stage.RecordingDriver;
-import turtlelab.labctl.stage.TestLabs;
 
-/**
- * Tests an {@code up} that fails while creating nodes.
- */
+/** Tests an {@code up} that fails while creating nodes. */
 class UpActionTest {
 
     @TempDir Path folder;
@@ -38,7 +36,10 @@ class UpActionTest {
     }
 
     private void assertFails() {
-        assertThatThrownBy(() -> new UpAction(lab, ProgressReporter.silent(), Duration.ofSeconds(5)).run())
+        assertThatThrownBy(
+                        () ->
+                                new UpAction(lab, ProgressReporter.silent(), Duration.ofSeconds(5))
+                                        .run())
                 .isInstanceOf(CommandFailedException.class)
                 .hasMessageContaining("no room");
         assertThat(driver.running()).isEmpty();

@@ -19,24 +19,22 @@ import org.junit.jupiter.api.io.TempDir;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.LabEventSource;
 import turtlelab.classroom.journal.EventJournal;
-import turtlelab.ctl.SingleEtcd;
-import turtlelab.join.base.Clock;
-import turtlelab.join.base.Deadline;
-import turtlelab.join.base.ThoroughMode;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.Deadline;
+import turtlelab.common.base.ThoroughMode;
+import turtlelab.etcdctl.SingleEtcd;
 import turtlelab.labctl.client.KeyValueClient;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.fault.KillFault;
+import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.action.DownAction;
 import turtlelab.labctl.lab.action.StartAction;
 import turtlelab.labctl.lab.action.UpAction;
 import turtlelab.labctl.render.ProgressReporter;
-import turtlelab.labctl.stage.TestLabs;
 
-/**
- * Runs on real etcd, which has no Raft inspector, so everything is observed from outside.
- */
+/** Runs on real etcd, which has no Raft inspector, so everything is observed from outside. */
 class LabMonitorTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -90,9 +88,7 @@ class LabMonitorTest {
         }
     }
 
-    /**
- * Repeated several times, because the watchers run on their own threads.
- */
+    /** Repeated several times, because the watchers run on their own threads. */
     @RepeatedTest(10)
     void anExistingLabIsPublishedBeforeAnyEventAboutIt() throws InterruptedException {
         var lab = LiveLab.on(TestLabs.threeTurtles(172), new LabFolder(folder.resolve(".lab")));
@@ -115,7 +111,9 @@ class LabMonitorTest {
         await(() -> has("last"));
         long listed = seen.stream().filter(LabEvent.Key.class::isInstance).count();
         long counted =
-                seen.stream().mapToLong(it -> it instanceof LabEvent.Unlisted(long n) ? n : 0).sum();
+                seen.stream()
+                        .mapToLong(it -> it instanceof LabEvent.Unlisted(long n) ? n : 0)
+                        .sum();
         assertThat(listed + counted).isEqualTo(22);
     }
 
@@ -130,7 +128,8 @@ class LabMonitorTest {
     }
 
     private boolean has(String key) {
-        return seen.stream().anyMatch(it -> it instanceof LabEvent.Key told && told.key().equals(key));
+        return seen.stream()
+                .anyMatch(it -> it instanceof LabEvent.Key told && told.key().equals(key));
     }
 
     private static void put(LiveLab lab, String key, String value) {

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.LabEvent.Health;
 import turtlelab.classroom.event.LabEvent.RaftRole;
+import turtlelab.common.base.RecordingClock;
 import turtlelab.drivers.api.NodeProcess;
-import turtlelab.join.base.RecordingClock;
 import turtlelab.labctl.client.NodeStatus;
 
 class NodeHealthTrackerTest {
@@ -69,7 +69,9 @@ class NodeHealthTrackerTest {
 
     @Test
     void theStatusIsPublishedOnlyWhileTheInspectorIsSilent() throws InterruptedException {
-        healthTracker.onRole(new LabEvent.Role("t1", RaftRole.CANDIDATE, 5, Optional.empty(), Optional.of("t1")));
+        healthTracker.onRole(
+                new LabEvent.Role(
+                        "t1", RaftRole.CANDIDATE, 5, Optional.empty(), Optional.of("t1")));
         told.clear();
         respond(1, false);
         assertThat(told).isEmpty();

@@ -13,18 +13,20 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import turtlelab.join.auto.AutoKeys;
-import turtlelab.join.base.Clock;
-import turtlelab.join.cluster.GatewayCluster;
-import turtlelab.join.cluster.GatewayException;
-import turtlelab.join.cluster.RemoteKeySpace;
-import turtlelab.join.cluster.LoopbackUrls;
-import turtlelab.join.cluster.RemoteMember;
-import turtlelab.node.app.auto.ServerLauncher.StartMode;
+import turtlelab.common.base.Clock;
+import turtlelab.common.client.GatewayCluster;
+import turtlelab.common.client.GatewayException;
+import turtlelab.common.client.LoopbackUrls;
+import turtlelab.common.client.RemoteKeySpace;
+import turtlelab.common.client.RemoteMember;
+import turtlelab.common.membership.auto.AutoKeys;
 import turtlelab.node.app.auto.ServerLauncher.Server;
+import turtlelab.node.app.auto.ServerLauncher.StartMode;
 
 /**
- * A host of an automatic cluster. Like the leader's reconciler it is level-triggered: if it is a member without a server, it starts one; once its member is removed, it stops the server, archives the data and keeps volunteering. One thread runs it; another may stop it.
+ * A host of an automatic cluster. Like the leader's reconciler it is level-triggered: if it is a
+ * member without a server, it starts one; once its member is removed, it stops the server, archives
+ * the data and keeps volunteering. One thread runs it; another may stop it.
  */
 public final class AutoClusterHost implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AutoClusterHost.class);
@@ -34,9 +36,7 @@ public final class AutoClusterHost implements AutoCloseable {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(8);
 
-    /**
- * The member list may come from a lagging member; only the server's own notice is certain.
- */
+    /** The member list may come from a lagging member; only the server's own notice is certain. */
     private static final int MAX_ABSENCES = 20;
 
     private final HostConfig config;
@@ -52,7 +52,8 @@ public final class AutoClusterHost implements AutoCloseable {
     private String lastWarning = "";
     private int absences;
 
-    private AutoClusterHost(HostConfig config, ServerLauncher serverLauncher, HostStateFile stateFile) {
+    private AutoClusterHost(
+            HostConfig config, ServerLauncher serverLauncher, HostStateFile stateFile) {
         this.config = config;
         this.serverLauncher = serverLauncher;
         this.stateFile = stateFile;
@@ -63,14 +64,16 @@ public final class AutoClusterHost implements AutoCloseable {
     }
 
     /** A host that does not run yet. */
-    public static AutoClusterHost of(HostConfig config, ServerLauncher serverLauncher) throws IOException {
+    public static AutoClusterHost of(HostConfig config, ServerLauncher serverLauncher)
+            throws IOException {
         return new AutoClusterHost(config, serverLauncher, HostStateFile.open(config.directory()));
     }
 
     /**
- * Runs until stopped, then leaves the cluster gracefully.
- * @param onReady called once, when the host is a client of its cluster or its server listens
- */
+     * Runs until stopped, then leaves the cluster gracefully.
+     *
+     * @param onReady called once, when the host is a client of its cluster or its server listens
+     */
     public void run(Runnable onReady) throws Exception {
         Thread.ofVirtual().name("auto-keepalive").start(this::keepAliveLoop);
         try {
@@ -87,8 +90,8 @@ public final class AutoClusterHost implements AutoCloseable {
     }
 
     /**
- * Runs on its own thread: a server may start slowly, and the lease must not expire meanwhile.
- */
+     * Runs on its own thread: a server may start slowly, and the lease must not expire meanwhile.
+     */
     private void keepAliveLoop() {
         try {
             var third = config.lease().dividedBy(KEEPALIVES_PER_LEASE);
@@ -105,8 +108,8 @@ public final class AutoClusterHost implements AutoCloseable {
     }
 
     /**
- * The first host bootstraps a cluster; a host with data restarts from it, whatever else is up.
- */
+     * The first host bootstraps a cluster; a host with data restarts from it, whatever else is up.
+     */
     private void begin() throws Exception {
         if (endpoints.isEmpty() || serverLauncher.hasData()) {
             endpoints = with(config.addresses().client(), endpoints);
@@ -149,10 +152,9 @@ public final class AutoClusterHost implements AutoCloseable {
         return new GatewayCluster(endpoints, REQUEST_TIMEOUT);
     }
 
-    /**
- * Uses the voters as endpoints, its own first; a learner rejects linearizable reads.
- */
-    private void updateEndpoints(List<RemoteMember> members) throws IOException, LoopbackUrlException {
+    /** Uses the voters as endpoints, its own first; a learner rejects linearizable reads. */
+    private void updateEndpoints(List<RemoteMember> members)
+            throws IOException, LoopbackUrlException {
         refuseLoopback(members);
         var urls = new LinkedHashSet<String>();
         var own = own(members).filter(it -> !it.learner());
@@ -164,9 +166,7 @@ public final class AutoClusterHost implements AutoCloseable {
         }
     }
 
-    /**
- * Remote members would connect to their own machines.
- */
+    /** Remote members would connect to their own machines. */
     private void refuseLoopback(List<RemoteMember> members) throws LoopbackUrlException {
         var peers = config.addresses().peer();
         var others = members.stream().flatMap(it -> it.peerUrls().stream()).toList();
@@ -178,10 +178,9 @@ public final class AutoClusterHost implements AutoCloseable {
         }
     }
 
-    /**
- * Only the bootstrapping host records its own nomination and the desired cluster size.
- */
-    private void recordBootstrap(RemoteKeySpace keys, List<RemoteMember> members) throws IOException, GatewayException {
+    /** Only the bootstrapping host records its own nomination and the desired cluster size. */
+    private void recordBootstrap(RemoteKeySpace keys, List<RemoteMember> members)
+            throws IOException, GatewayException {
         var alone = server != null && members.size() == 1 && own(members).isPresent();
         if (alone && keys.get(AutoKeys.NOMINATED + config.name()).isEmpty()) {
             var size = "" + config.idealSize();
@@ -201,8 +200,8 @@ public final class AutoClusterHost implements AutoCloseable {
     }
 
     /**
- * Whether its member has run but lost its data; it may offer again only once that is removed.
- */
+     * Whether its member has run but lost its data; it may offer again only once that is removed.
+     */
     private boolean hasLostData(List<RemoteMember> members) {
         return server == null && own(members).filter(RemoteMember::started).isPresent();
     }
@@ -221,9 +220,7 @@ public final class AutoClusterHost implements AutoCloseable {
         }
     }
 
-    /**
- * A failed start is retried until the start lease expires; then another host is nominated.
- */
+    /** A failed start is retried until the start lease expires; then another host is nominated. */
     private void start(List<RemoteMember> members) throws Exception {
         serverLauncher.archiveData().ifPresent(path -> LOG.info("old data is in {} now", path));
         var list =
@@ -261,8 +258,10 @@ public final class AutoClusterHost implements AutoCloseable {
     }
 
     /**
- * Withdraws the offer and waits for the leader to remove its member, so that no failure detection is needed, and saves the others' endpoints for a later restart. The last member just stops and keeps its data.
- */
+     * Withdraws the offer and waits for the leader to remove its member, so that no failure
+     * detection is needed, and saves the others' endpoints for a later restart. The last member
+     * just stops and keeps its data.
+     */
     private void leave() throws Exception {
         var begin = Clock.SYSTEM.nanos();
         try {
@@ -278,7 +277,8 @@ public final class AutoClusterHost implements AutoCloseable {
             if (server != null && server.removed().isDone()) {
                 retire(server);
             }
-            registration.deregister(new RemoteKeySpace(new GatewayCluster(others(), REQUEST_TIMEOUT)));
+            registration.deregister(
+                    new RemoteKeySpace(new GatewayCluster(others(), REQUEST_TIMEOUT)));
         } catch (IOException | GatewayException e) {
             LOG.warn("could not deregister from the cluster: {}", e.getMessage());
         }
@@ -307,9 +307,7 @@ public final class AutoClusterHost implements AutoCloseable {
         }
     }
 
-    /**
- * Thrown when a loopback URL would be advertised to remote members.
- */
+    /** Thrown when a loopback URL would be advertised to remote members. */
     static final class LoopbackUrlException extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -318,16 +316,12 @@ public final class AutoClusterHost implements AutoCloseable {
         }
     }
 
-    /**
- * Requests a graceful shutdown without waiting for it. Thread-safe.
- */
+    /** Requests a graceful shutdown without waiting for it. Thread-safe. */
     public void requestStop() {
         stop.countDown();
     }
 
-    /**
- * Stops waiting for member removal; the others must then detect that the host is gone.
- */
+    /** Stops waiting for member removal; the others must then detect that the host is gone. */
     public void skipRemoval() {
         skipRemoval.countDown();
     }
@@ -336,16 +330,12 @@ public final class AutoClusterHost implements AutoCloseable {
         return skipRemoval.getCount() == 0;
     }
 
-    /**
- * Returns whether it has stopped within the timeout.
- */
+    /** Returns whether it has stopped within the timeout. */
     public boolean awaitStop(Duration timeout) throws InterruptedException {
         return stopped.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /**
- * Shuts down gracefully, and waits until that is done.
- */
+    /** Shuts down gracefully, and waits until that is done. */
     @Override
     public void close() throws InterruptedException {
         requestStop();

@@ -11,21 +11,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import turtlelab.join.auto.AutoKeys;
-import turtlelab.join.auto.AutoClusterState;
-import turtlelab.join.auto.MemberChooser;
-import turtlelab.join.auto.IdealSize;
-import turtlelab.join.auto.ReconcilePolicy;
-import turtlelab.join.cluster.MemberHttp;
-import turtlelab.join.tls.Tls;
+import turtlelab.common.client.MemberHttp;
+import turtlelab.common.membership.auto.AutoClusterState;
+import turtlelab.common.membership.auto.AutoKeys;
+import turtlelab.common.membership.auto.IdealSize;
+import turtlelab.common.membership.auto.MemberChooser;
+import turtlelab.common.membership.auto.ReconcilePolicy;
+import turtlelab.common.tls.Tls;
 import turtlelab.node.app.flags.ConfigException;
-import turtlelab.node.app.flags.GoDurationParser;
 import turtlelab.node.app.flags.FlagSettings;
+import turtlelab.node.app.flags.GoDurationParser;
 import turtlelab.node.base.UrlSet;
 
-/**
- * A parser for mgmt's flags, which it translates to etcd's for the server that a host may run.
- */
+/** A parser for mgmt's flags, which it translates to etcd's for the server that a host may run. */
 public final class AutoFlags {
     private static final String DEFAULT_CLIENT_URL = "http://127.0.0.1:2379";
     private static final String DEFAULT_PEER_URL = "http://127.0.0.1:2380";
@@ -34,9 +32,10 @@ public final class AutoFlags {
     private AutoFlags() {}
 
     /**
- * Parses the flags; empty if this is not a host of an automatic cluster.
- * @throws ConfigException when they are invalid
- */
+     * Parses the flags; empty if this is not a host of an automatic cluster.
+     *
+     * @throws ConfigException when they are invalid
+     */
     public static Optional<HostConfig> read(FlagSettings settings) throws ConfigException {
         return isEnabled(settings) ? Optional.of(host(settings)) : Optional.empty();
     }
@@ -58,7 +57,8 @@ public final class AutoFlags {
     private static HostConfig host(FlagSettings settings) throws ConfigException {
         if (!settings.bool("enable-grpc-gateway")) {
             throw ConfigException.refused(
-                    "hosts of an automatic cluster need the gateway: leave out --enable-grpc-gateway=false");
+                    "hosts of an automatic cluster need the gateway: leave out"
+                            + " --enable-grpc-gateway=false");
         }
         for (var flag :
                 List.of(
@@ -70,7 +70,8 @@ public final class AutoFlags {
                         "wal-dir")) {
             if (settings.isGiven(flag)) {
                 throw ConfigException.refused(
-                        "--%s cannot be combined with automatic clustering: choose one".formatted(flag));
+                        "--%s cannot be combined with automatic clustering: choose one"
+                                .formatted(flag));
             }
         }
         var name = name(settings);
@@ -130,7 +131,10 @@ public final class AutoFlags {
             client = List.of(DEFAULT_CLIENT_URL);
         }
         if (peer.isEmpty()) {
-            peer.add(client.equals(List.of(DEFAULT_CLIENT_URL)) ? DEFAULT_PEER_URL : nextPort(client.getFirst()));
+            peer.add(
+                    client.equals(List.of(DEFAULT_CLIENT_URL))
+                            ? DEFAULT_PEER_URL
+                            : nextPort(client.getFirst()));
         }
         if (!Collections.disjoint(client, peer)) {
             throw ConfigException.refused(
@@ -189,7 +193,8 @@ public final class AutoFlags {
                                 () ->
                                         ConfigException.refused(
                                                 "--chooser %s: use one of %s"
-                                                        .formatted(chooser, MemberChooser.labels()))),
+                                                        .formatted(
+                                                                chooser, MemberChooser.labels()))),
                 (int) minSize,
                 election.multipliedBy(2),
                 duration(settings, "auto-settle"),
@@ -201,9 +206,7 @@ public final class AutoFlags {
         return GoDurationParser.parse(settings.text(flag)).orElse(Duration.ZERO);
     }
 
-    /**
- * The server's settings, as etcd flags.
- */
+    /** The server's settings, as etcd flags. */
     public static FlagSettings toEtcdSettings(FlagSettings settings, HostConfig host) {
         var client = String.join(",", host.addresses().client());
         var peer = String.join(",", host.addresses().peer());

@@ -3,10 +3,11 @@ package turtlelab.node.app.auto;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import turtlelab.join.auto.ReconcilePolicy;
+import turtlelab.common.membership.auto.ReconcilePolicy;
 
 /**
  * The startup configuration of a host of an automatic cluster.
+ *
  * @param name of the host and of its member
  * @param seeds client URLs of an existing cluster; empty for the first host
  * @param idealSize the cluster size that the first host requests
@@ -28,9 +29,7 @@ public record HostConfig(
         seeds = List.copyOf(seeds);
     }
 
-    /**
- * The URLs of its member.
- */
+    /** The URLs of its member. */
     public record Addresses(List<String> client, List<String> peer) {
         public Addresses {
             client = List.copyOf(client);

@@ -2,12 +2,14 @@ package turtlelab.node.app.auto;
 
 import java.io.IOException;
 import java.util.List;
-import turtlelab.join.auto.AutoKeys;
-import turtlelab.join.cluster.GatewayException;
-import turtlelab.join.cluster.RemoteKeySpace;
+import turtlelab.common.client.GatewayException;
+import turtlelab.common.client.RemoteKeySpace;
+import turtlelab.common.membership.auto.AutoKeys;
 
 /**
- * A host's keys in the cluster, all under one lease: its name, its offer to be a member, its client URLs. Registration is repeated, so a lost lease and its keys are restored soon after the next keepalive. Single-threaded, except for {@link #keepAlive}.
+ * A host's keys in the cluster, all under one lease: its name, its offer to be a member, its client
+ * URLs. Registration is repeated, so a lost lease and its keys are restored soon after the next
+ * keepalive. Single-threaded, except for {@link #keepAlive}.
  */
 final class HostRegistration {
     private final HostConfig config;
@@ -16,8 +18,8 @@ final class HostRegistration {
     private boolean offered;
 
     /**
- * Whether the last keepalive failed or found no lease. Only then must a poll check the lease.
- */
+     * Whether the last keepalive failed or found no lease. Only then must a poll check the lease.
+     */
     private volatile boolean leaseSuspect;
 
     HostRegistration(HostConfig config, String hostId) {
@@ -25,9 +27,7 @@ final class HostRegistration {
         this.hostId = hostId;
     }
 
-    /**
- * Thrown when another process has registered the name.
- */
+    /** Thrown when another process has registered the name. */
     static final class NameTakenException extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -40,10 +40,12 @@ final class HostRegistration {
     }
 
     /**
- * Ensures that the lease and the keys exist.
- * @param offers whether the host currently offers to be a member
- */
-    void register(RemoteKeySpace keys, boolean offers) throws IOException, GatewayException, NameTakenException {
+     * Ensures that the lease and the keys exist.
+     *
+     * @param offers whether the host currently offers to be a member
+     */
+    void register(RemoteKeySpace keys, boolean offers)
+            throws IOException, GatewayException, NameTakenException {
         if (lease == 0 || (leaseSuspect && !keys.keepAlive(lease))) {
             lease = keys.grant(config.lease().toSeconds());
             claim(keys);
@@ -58,10 +60,9 @@ final class HostRegistration {
         offered = wanted;
     }
 
-    /**
- * The host ID is persistent, so a host that was killed reclaims its own name at once.
- */
-    private void claim(RemoteKeySpace keys) throws IOException, GatewayException, NameTakenException {
+    /** The host ID is persistent, so a host that was killed reclaims its own name at once. */
+    private void claim(RemoteKeySpace keys)
+            throws IOException, GatewayException, NameTakenException {
         var key = AutoKeys.NAME + config.name();
         if (!keys.create(key, hostId, lease)) {
             lease = 0;
@@ -83,9 +84,7 @@ final class HostRegistration {
         return String.join(",", urls);
     }
 
-    /**
- * Only renews the lease, regardless of what the host is busy with. Thread-safe.
- */
+    /** Only renews the lease, regardless of what the host is busy with. Thread-safe. */
     void keepAlive(RemoteKeySpace keys) throws IOException, GatewayException {
         var id = lease;
         if (id != 0) {
@@ -98,17 +97,13 @@ final class HostRegistration {
         }
     }
 
-    /**
- * Withdraws the offer and keeps the name.
- */
+    /** Withdraws the offer and keeps the name. */
     void withdraw(RemoteKeySpace keys) throws IOException, GatewayException {
         keys.delete(AutoKeys.VOLUNTEER + config.name());
         offered = false;
     }
 
-    /**
- * Revokes the lease, which deletes all its keys.
- */
+    /** Revokes the lease, which deletes all its keys. */
     void deregister(RemoteKeySpace keys) throws IOException, GatewayException {
         if (lease != 0) {
             keys.revoke(lease);

@@ -8,10 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import turtlelab.join.base.Json;
+import turtlelab.common.base.Json;
 
 /**
- * The file that a host keeps next to its member's data: an ID that distinguishes it from another process of the same name, and the cluster's last known endpoints, to reconnect without seeds.
+ * The file that a host keeps next to its member's data: an ID that distinguishes it from another
+ * process of the same name, and the cluster's last known endpoints, to reconnect without seeds.
  */
 final class HostStateFile {
     private final Path file;
@@ -43,9 +44,7 @@ final class HostStateFile {
         return endpoints;
     }
 
-    /**
- * Saves the cluster's current endpoints.
- */
+    /** Saves the cluster's current endpoints. */
     void saveEndpoints(List<String> now) throws IOException {
         if (now.equals(endpoints) || now.isEmpty()) {
             return;

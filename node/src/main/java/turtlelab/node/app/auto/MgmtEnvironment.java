@@ -7,9 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import turtlelab.node.app.flags.NodeFlag;
 
-/**
- * The mapping of mgmt's variables to ours; a flag or our own variable overrides them.
- */
+/** The mapping of mgmt's variables to ours; a flag or our own variable overrides them. */
 public final class MgmtEnvironment {
     private static final String PREFIX = "MGMT_";
     private static final List<String> FLAGS =
@@ -26,9 +24,10 @@ public final class MgmtEnvironment {
     private MgmtEnvironment() {}
 
     /**
- * The environment with those variables under etcd's names.
- * @param onCommandLine flags whose variables are ignored
- */
+     * The environment with those variables under etcd's names.
+     *
+     * @param onCommandLine flags whose variables are ignored
+     */
     public static Map<String, String> translate(
             Map<String, String> environment, Collection<NodeFlag> onCommandLine) {
         var all = new HashMap<>(environment);

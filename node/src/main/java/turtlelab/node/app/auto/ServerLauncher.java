@@ -3,47 +3,29 @@ package turtlelab.node.app.auto;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * A launcher for this host's own server, which may be started and stopped any number of times.
- */
+/** A launcher for this host's own server, which may be started and stopped any number of times. */
 public interface ServerLauncher {
-    /**
- * How a server starts.
- */
+    /** How a server starts. */
     sealed interface StartMode {
-        /**
- * Bootstraps a cluster of one.
- */
+        /** Bootstraps a cluster of one. */
         record Bootstrapping() implements StartMode {}
 
-        /**
- * Joins these members, {@code name=url,...}, which include its own entry.
- */
+        /** Joins these members, {@code name=url,...}, which include its own entry. */
         record Joining(String members) implements StartMode {}
 
-        /**
- * Restarts from existing data.
- */
+        /** Restarts from existing data. */
         record Resuming() implements StartMode {}
     }
 
-    /**
- * A running server.
- */
+    /** A running server. */
     interface Server extends AutoCloseable {
-        /**
- * Completes when it must stop: true if its member was removed, false if it failed.
- */
+        /** Completes when it must stop: true if its member was removed, false if it failed. */
         CompletableFuture<Boolean> removed();
 
-        /**
- * Its member ID.
- */
+        /** Its member ID. */
         long member();
 
-        /**
- * Transfers leadership, syncs and stops; the data stays on disk.
- */
+        /** Transfers leadership, syncs and stops; the data stays on disk. */
         @Override
         void close() throws Exception;
     }
@@ -52,13 +34,12 @@ public interface ServerLauncher {
     boolean hasData() throws Exception;
 
     /**
- * Starts the server.
- * @throws Exception with a user-facing message when it cannot
- */
+     * Starts the server.
+     *
+     * @throws Exception with a user-facing message when it cannot
+     */
     Server start(StartMode mode) throws Exception;
 
-    /**
- * Archives a removed member's data; returns the new path, or empty if there was no data.
- */
+    /** Archives a removed member's data; returns the new path, or empty if there was no data. */
     Optional<String> archiveData() throws Exception;
 }

@@ -1,8 +1,6 @@
 package turtlelab.node.app.flags;
 
-/**
- * An invalid node configuration, with the message to print and the exit code.
- */
+/** An invalid node configuration, with the message to print and the exit code. */
 public final class ConfigException extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -18,16 +16,12 @@ public final class ConfigException extends Exception {
         return new ConfigException(message, true);
     }
 
-    /**
- * Conflicting or unusable values: exit code 1.
- */
+    /** Conflicting or unusable values: exit code 1. */
     public static ConfigException refused(String message) {
         return new ConfigException(message, false);
     }
 
-    /**
- * An error in the format of etcd's flag verification, with our own program name.
- */
+    /** An error in the format of etcd's flag verification, with our own program name. */
     public static ConfigException verifying(String what) {
         return refused("error verifying flags, " + what + ". See 'turtled --help'.");
     }

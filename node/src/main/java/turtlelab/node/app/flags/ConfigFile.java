@@ -12,15 +12,16 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import turtlelab.join.base.DecodedText;
-import turtlelab.join.base.Spelling;
-import turtlelab.join.yaml.ConfigKeys;
-import turtlelab.join.yaml.YamlLineException;
-import turtlelab.join.yaml.YamlTreeReader;
-import turtlelab.join.yaml.YamlTree;
+import turtlelab.common.base.DecodedText;
+import turtlelab.common.base.Spelling;
+import turtlelab.common.yaml.ConfigKeys;
+import turtlelab.common.yaml.YamlLineException;
+import turtlelab.common.yaml.YamlTree;
+import turtlelab.common.yaml.YamlTreeReader;
 
 /**
- * A reader for etcd's YAML config file. An unknown key is only a warning: etcd ignores it, and files for later etcd versions have some.
+ * A reader for etcd's YAML config file. An unknown key is only a warning: etcd ignores it, and
+ * files for later etcd versions have some.
  */
 final class ConfigFile {
     private static final Set<String> NOT_IN_FILE = Set.of("config-file", "env-file", "version");
@@ -38,9 +39,10 @@ final class ConfigFile {
     }
 
     /**
- * Reads a file.
- * @throws ConfigException when it cannot be read or is invalid; names the line
- */
+     * Reads a file.
+     *
+     * @throws ConfigException when it cannot be read or is invalid; names the line
+     */
     static ConfigFile read(Path file) throws ConfigException {
         try {
             var tree = YamlTreeReader.read(DecodedText.read(file), YamlTreeReader.Aliases.FOLLOWED);
@@ -56,9 +58,7 @@ final class ConfigFile {
         }
     }
 
-    /**
- * The values in command-line form, by flag name.
- */
+    /** The values in command-line form, by flag name. */
     Map<String, String> values() {
         var values = new LinkedHashMap<String, String>();
         entries.forEach((flag, entry) -> values.put(flag, entry.value()));
@@ -69,9 +69,7 @@ final class ConfigFile {
         return List.copyOf(warnings);
     }
 
-    /**
- * A location line for each key that the message mentions, by its flag name or its value.
- */
+    /** A location line for each key that the message mentions, by its flag name or its value. */
     String locationsIn(String message) {
         return entries.entrySet().stream()
                 .filter(it -> mentions(message, it.getKey(), it.getValue().value()))
@@ -116,7 +114,8 @@ final class ConfigFile {
         boolean isMisplaced = inSection.isEmpty() && expected.length > 1;
         if (isMisplaced && sets(flag, text)) {
             // etcd ignores it, and serves without the requested protection.
-            throw invalid(path, "write it as %s, indented below %s:".formatted(expected[1], expected[0]));
+            throw invalid(
+                    path, "write it as %s, indented below %s:".formatted(expected[1], expected[0]));
         }
         // As in etcd, a name or discovery overrides the default member list.
         boolean isDefaultList = name.equals("initial-cluster") && !sets(flag, text);

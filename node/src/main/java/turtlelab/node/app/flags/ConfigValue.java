@@ -8,17 +8,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import turtlelab.join.yaml.ConfigKeys;
+import turtlelab.common.yaml.ConfigKeys;
 
-/**
- * A converter from a value in etcd's YAML file to the text that its flag accepts.
- */
+/** A converter from a value in etcd's YAML file to the text that its flag accepts. */
 final class ConfigValue {
     private static final Set<String> WITH_COMMAS = Set.of("initial-cluster", "host-whitelist");
 
-    /**
- * Templates write large numbers like this: {@code 8.589934592e+09}.
- */
+    /** Templates write large numbers like this: {@code 8.589934592e+09}. */
     private static final Pattern DECIMAL =
             Pattern.compile("[+-]?[0-9]{1,30}(\\.[0-9]{0,30})?([eE][+-]?[0-9]{1,2})?");
 
@@ -86,9 +82,7 @@ final class ConfigValue {
         };
     }
 
-    /**
- * Parses a number as YAML 1.1 does, like etcd.
- */
+    /** Parses a number as YAML 1.1 does, like etcd. */
     private static Optional<String> integer(String text) {
         var digits = text.replace("_", "");
         if (OCTAL.matcher(digits).matches()) {

@@ -3,13 +3,11 @@ package turtlelab.node.app.flags;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
-import turtlelab.join.base.EnvFileParser;
-import turtlelab.join.base.EnvFileParser.Assignment;
-import turtlelab.join.base.DecodedText;
+import turtlelab.common.base.DecodedText;
+import turtlelab.common.base.EnvFileParser;
+import turtlelab.common.base.EnvFileParser.Assignment;
 
-/**
- * A reader for the node's settings file of {@code KEY="value"} lines. A later line wins.
- */
+/** A reader for the node's settings file of {@code KEY="value"} lines. A later line wins. */
 final class EnvFile {
 
     private EnvFile() {}
@@ -33,7 +31,8 @@ final class EnvFile {
             throw ConfigException.refused(String.valueOf(e.getMessage()));
         } catch (EnvFileParser.SyntaxException e) {
             throw ConfigException.refused(
-                    "%s:%d: %s: %s".formatted(file, e.line(), e.getMessage(), FlagQuoting.quote(e.key())));
+                    "%s:%d: %s: %s"
+                            .formatted(file, e.line(), e.getMessage(), FlagQuoting.quote(e.key())));
         }
     }
 }

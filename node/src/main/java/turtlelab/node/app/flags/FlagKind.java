@@ -7,14 +7,10 @@ import java.util.function.Consumer;
 import turtlelab.node.base.QuotationMarks;
 import turtlelab.node.base.UrlSet;
 
-/**
- * The type of a flag's value, with the parse errors of Go's flag package and etcd's own types.
- */
+/** The type of a flag's value, with the parse errors of Go's flag package and etcd's own types. */
 public enum FlagKind {
     TEXT,
-    /**
- * May be repeated; split at commas, semicolons and spaces.
- */
+    /** May be repeated; split at commas, semicolons and spaces. */
     LIST,
     BOOL,
     /** Zero or a positive whole number. */
@@ -24,9 +20,7 @@ public enum FlagKind {
     DURATION,
     /** A comma-separated list of URLs; may be empty. */
     URLS,
-    /**
- * The same, but Unix socket URLs are also allowed.
- */
+    /** The same, but Unix socket URLs are also allowed. */
     CLIENT_URLS,
     /** A comma-separated list of URLs and {@code *}. */
     ORIGINS,
@@ -40,9 +34,7 @@ public enum FlagKind {
     private static final Set<String> TRUE = Set.of("1", "t", "T", "TRUE", "true", "True");
     private static final Set<String> FALSE = Set.of("0", "f", "F", "FALSE", "false", "False");
 
-    /**
- * The parse error for this value; empty if it is valid.
- */
+    /** The parse error for this value; empty if it is valid. */
     public Optional<String> parseError(String value) {
         return plainError(value).map(it -> QuotationMarks.explain(value, it));
     }
@@ -67,9 +59,7 @@ public enum FlagKind {
         };
     }
 
-    /**
- * Parses one of Go's spellings of a boolean.
- */
+    /** Parses one of Go's spellings of a boolean. */
     public static boolean parseBoolean(String value) {
         return TRUE.contains(value);
     }

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A command-line parser like Go's flag package: one or two dashes, {@code --x=y} or {@code --x y}; a boolean value only with {@code =}; the last occurrence wins.
+ * A command-line parser like Go's flag package: one or two dashes, {@code --x=y} or {@code --x y};
+ * a boolean value only with {@code =}; the last occurrence wins.
  */
 public final class FlagParser {
     private final Map<NodeFlag, String> values = new LinkedHashMap<>();
@@ -18,15 +19,14 @@ public final class FlagParser {
         this.args = new ArrayDeque<>(args);
     }
 
-    /**
- * A parsed command line. {@code help} overrides everything else.
- */
+    /** A parsed command line. {@code help} overrides everything else. */
     public record CommandLine(Map<NodeFlag, String> values, boolean help) {}
 
     /**
- * Parses a command line.
- * @throws ConfigException with Go's and etcd's messages
- */
+     * Parses a command line.
+     *
+     * @throws ConfigException with Go's and etcd's messages
+     */
     public static CommandLine parse(List<String> args) throws ConfigException {
         var parser = new FlagParser(args);
         while (!parser.help && parser.next()) {

@@ -1,8 +1,6 @@
 package turtlelab.node.app.flags;
 
-/**
- * A quoting function like Go's {@code %q}, so that user input cannot forge a log line.
- */
+/** A quoting function like Go's {@code %q}, so that user input cannot forge a log line. */
 public final class FlagQuoting {
     private FlagQuoting() {}
 

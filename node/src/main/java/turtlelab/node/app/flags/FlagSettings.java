@@ -12,7 +12,9 @@ import java.util.TreeMap;
 import turtlelab.node.base.UrlSet;
 
 /**
- * The effective value of every flag: from the command line, else the environment, else the env file, else its default. A flag in both command line and environment is rejected, as in etcd; the file just has lower precedence. With etcd's YAML file, all other sources are ignored.
+ * The effective value of every flag: from the command line, else the environment, else the env
+ * file, else its default. A flag in both command line and environment is rejected, as in etcd; the
+ * file just has lower precedence. With etcd's YAML file, all other sources are ignored.
  */
 public final class FlagSettings {
     private static final String CONFIG_FILE = "config-file";
@@ -26,10 +28,12 @@ public final class FlagSettings {
     }
 
     /**
- * Merges the sources.
- * @throws ConfigException when a value is invalid, sources conflict, or a flag is rejected
- */
-    public static FlagSettings of(Map<NodeFlag, String> commandLine, Map<String, String> environment)
+     * Merges the sources.
+     *
+     * @throws ConfigException when a value is invalid, sources conflict, or a flag is rejected
+     */
+    public static FlagSettings of(
+            Map<NodeFlag, String> commandLine, Map<String, String> environment)
             throws ConfigException {
         var settings = new FlagSettings(Optional.empty());
         commandLine.forEach((flag, value) -> settings.given.put(flag.name(), value));
@@ -47,7 +51,8 @@ public final class FlagSettings {
         return (isReplaced ? settings.replacedByConfigFile(environment) : settings).addWarnings();
     }
 
-    private FlagSettings replacedByConfigFile(Map<String, String> environment) throws ConfigException {
+    private FlagSettings replacedByConfigFile(Map<String, String> environment)
+            throws ConfigException {
         var file = ConfigFile.read(Path.of(text(CONFIG_FILE)));
         var settings = new FlagSettings(Optional.of(file));
         settings.given.putAll(file.values());
@@ -71,8 +76,8 @@ public final class FlagSettings {
     }
 
     /**
- * Adds the YAML file locations of the keys that the error mentions, if there is such a file.
- */
+     * Adds the YAML file locations of the keys that the error mentions, if there is such a file.
+     */
     public ConfigException withLocations(ConfigException failure) {
         var message = String.valueOf(failure.getMessage());
         return configFile
@@ -80,9 +85,7 @@ public final class FlagSettings {
                 .orElse(failure);
     }
 
-    /**
- * A copy with these values overridden.
- */
+    /** A copy with these values overridden. */
     public FlagSettings with(Map<String, String> others) {
         var all = new FlagSettings(configFile);
         all.given.putAll(given);
@@ -91,9 +94,7 @@ public final class FlagSettings {
         return all;
     }
 
-    /**
- * The non-fatal warnings, in order.
- */
+    /** The non-fatal warnings, in order. */
     public List<String> warnings() {
         return List.copyOf(warnings);
     }
@@ -198,9 +199,11 @@ public final class FlagSettings {
     }
 
     /**
- * Rejects unsupported flags that must not be ignored silently. Called after etcd's own checks, whose errors take precedence.
- * @throws ConfigException naming the flag
- */
+     * Rejects unsupported flags that must not be ignored silently. Called after etcd's own checks,
+     * whose errors take precedence.
+     *
+     * @throws ConfigException naming the flag
+     */
     public void refuseUnsupported() throws ConfigException {
         for (var flag : NodeFlags.all()) {
             var set = isGiven(flag.name()) && !text(flag.name()).equals(flag.defaultText());

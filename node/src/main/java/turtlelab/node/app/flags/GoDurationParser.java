@@ -6,9 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/**
- * A parser for Go durations: {@code 5s}, {@code 1h30m}, {@code 1.5h}, {@code 0}.
- */
+/** A parser for Go durations: {@code 5s}, {@code 1h30m}, {@code 1.5h}, {@code 0}. */
 public final class GoDurationParser {
     private static final Pattern PART =
             Pattern.compile("([0-9]+\\.?[0-9]*|\\.[0-9]+)(ns|us|µs|ms|s|m|h)");

@@ -8,20 +8,15 @@ import java.util.Locale;
  * @param name without dashes, such as {@code data-dir}
  * @param defaultText in the form a user would write
  */
-public record NodeFlag(String name, FlagKind kind, String defaultText, Support support, String help) {
-    /**
- * How far the node supports a flag.
- */
+public record NodeFlag(
+        String name, FlagKind kind, String defaultText, Support support, String help) {
+    /** How far the node supports a flag. */
     public enum Support {
         /** It means what it means in etcd. */
         WORKS,
-        /**
- * Accepted with a warning, since ignoring it is harmless.
- */
+        /** Accepted with a warning, since ignoring it is harmless. */
         IGNORED,
-        /**
- * Rejected when set, since ignoring it would not give the requested behaviour.
- */
+        /** Rejected when set, since ignoring it would not give the requested behaviour. */
         REFUSED
     }
 

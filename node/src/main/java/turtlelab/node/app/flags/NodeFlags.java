@@ -15,7 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The catalog of etcd 3.4's flags and our own few. They are defined in {@code flags.txt} under group titles, one {@code name|kind|default|support|help} line each.
+ * The catalog of etcd 3.4's flags and our own few. They are defined in {@code flags.txt} under
+ * group titles, one {@code name|kind|default|support|help} line each.
  */
 public final class NodeFlags {
 
@@ -25,9 +26,7 @@ public final class NodeFlags {
 
     private NodeFlags() {}
 
-    /**
- * A section of the help text.
- */
+    /** A section of the help text. */
     public record Group(String title, List<NodeFlag> flags) {}
 
     /** In the order of the help text. */
@@ -44,9 +43,7 @@ public final class NodeFlags {
         return Optional.ofNullable(BY_NAME.get(name));
     }
 
-    /**
- * The flag for a variable such as {@code ETCD_DATA_DIR}.
- */
+    /** The flag for a variable such as {@code ETCD_DATA_DIR}. */
     public static Optional<NodeFlag> ofVariable(String variable) {
         if (!variable.startsWith("ETCD_") || !variable.equals(variable.toUpperCase(Locale.ROOT))) {
             return Optional.empty();

@@ -1,6 +1,4 @@
-/**
- * etcd's flags: their names, values and sources. Independent of the rest of the node.
- */
+/** etcd's flags: their names, values and sources. Independent of the rest of the node. */
 @NullMarked
 package turtlelab.node.app.flags;
 

@@ -9,18 +9,16 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
-import turtlelab.node.app.ShutdownCause;
 import turtlelab.node.app.Node;
 import turtlelab.node.app.NodeConfig;
+import turtlelab.node.app.ShutdownCause;
 import turtlelab.node.app.auto.ServerLauncher;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.discovery.BootstrapFlags;
 import turtlelab.node.discovery.BootstrapFlags.InitialList;
 import turtlelab.node.discovery.DataDir;
 
-/**
- * A launcher that runs a host's servers as nodes in this JVM, one at a time.
- */
+/** A launcher that runs a host's servers as nodes in this JVM, one at a time. */
 public final class EmbeddedNodeLauncher implements ServerLauncher {
     private static final String ARCHIVE_PREFIX = "removed-";
 
@@ -52,9 +50,7 @@ public final class EmbeddedNodeLauncher implements ServerLauncher {
         return new Running(node);
     }
 
-    /**
- * Uses a random token, so that two clusters bootstrapped at one address get different IDs.
- */
+    /** Uses a random token, so that two clusters bootstrapped at one address get different IDs. */
     private NodeConfig bootstrapping() {
         var urls = config.bootstrap().advertisedPeerUrls().texts();
         var list =
@@ -77,7 +73,8 @@ public final class EmbeddedNodeLauncher implements ServerLauncher {
     private record Running(Node node) implements Server {
         @Override
         public CompletableFuture<Boolean> removed() {
-            return node.shutdownReason().thenApply(reason -> reason == ShutdownCause.Reason.REMOVED);
+            return node.shutdownReason()
+                    .thenApply(reason -> reason == ShutdownCause.Reason.REMOVED);
         }
 
         @Override
@@ -91,9 +88,7 @@ public final class EmbeddedNodeLauncher implements ServerLauncher {
         }
     }
 
-    /**
- * Keeps only the most recently removed member's data, for inspection.
- */
+    /** Keeps only the most recently removed member's data, for inspection. */
     @Override
     public Optional<String> archiveData() throws IOException {
         var directory = config.directories().data();
@@ -122,7 +117,8 @@ public final class EmbeddedNodeLauncher implements ServerLauncher {
 
     private static List<Path> archives(Path directory) throws IOException {
         try (var files = Files.list(directory)) {
-            return files.filter(it -> it.getFileName().toString().startsWith(ARCHIVE_PREFIX)).toList();
+            return files.filter(it -> it.getFileName().toString().startsWith(ARCHIVE_PREFIX))
+                    .toList();
         }
     }
 

@@ -8,10 +8,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import turtlelab.node.app.auto.AutoClusterHost;
-import turtlelab.node.app.supervisor.SystemdNotifier;
+import turtlelab.node.app.systemd.SystemdNotifier;
 
 /**
- * A handler for repeated Ctrl-C and SIGTERM. On the first, the host leaves gracefully and its member is removed. On the second, it stops gracefully without waiting for the removal. On the third, or after a timeout, the process exits at once. A shutdown hook would see only the first, so the signals are handled directly. Each arrives on its own thread.
+ * A handler for repeated Ctrl-C and SIGTERM. On the first, the host leaves gracefully and its
+ * member is removed. On the second, it stops gracefully without waiting for the removal. On the
+ * third, or after a timeout, the process exits at once. A shutdown hook would see only the first,
+ * so the signals are handled directly. Each arrives on its own thread.
  */
 final class SignalHandler {
     private static final Logger LOG = LoggerFactory.getLogger(SignalHandler.class);
@@ -31,9 +34,11 @@ final class SignalHandler {
     }
 
     /**
- * Installs the handler for this host. The only API for repeated signals causes a javac warning wherever it is referenced, so it is loaded by reflection.
- */
-    static void install(AutoClusterHost host, SystemdNotifier notifier) throws ReflectiveOperationException {
+     * Installs the handler for this host. The only API for repeated signals causes a javac warning
+     * wherever it is referenced, so it is loaded by reflection.
+     */
+    static void install(AutoClusterHost host, SystemdNotifier notifier)
+            throws ReflectiveOperationException {
         var instance = new SignalHandler(host, notifier);
         var signal = Class.forName("sun.misc.Signal");
         var handler = Class.forName("sun.misc.SignalHandler");
@@ -48,9 +53,7 @@ final class SignalHandler {
         }
     }
 
-    /**
- * The proxy's target, called only for signals; always returns null.
- */
+    /** The proxy's target, called only for signals; always returns null. */
     private @Nullable Object onSignal() {
         switch (signals.incrementAndGet()) {
             case 1 -> leave();
@@ -64,7 +67,8 @@ final class SignalHandler {
     }
 
     private void leave() {
-        LOG.info("leaving the cluster; a second signal skips member removal, a third exits at once");
+        LOG.info(
+                "leaving the cluster; a second signal skips member removal, a third exits at once");
         notifier.stopping();
         host.requestStop();
         Thread.ofPlatform().daemon().name("auto-shutdown").start(this::awaitStop);

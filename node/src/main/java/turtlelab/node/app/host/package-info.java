@@ -1,6 +1,4 @@
-/**
- * The process of an auto-cluster host, and the embedded nodes that it runs.
- */
+/** The process of an auto-cluster host, and the embedded nodes that it runs. */
 @NullMarked
 package turtlelab.node.app.host;
 

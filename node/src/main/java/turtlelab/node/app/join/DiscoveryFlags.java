@@ -3,17 +3,17 @@ package turtlelab.node.app.join;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import turtlelab.join.auto.AutoClusterState;
-import turtlelab.join.cluster.MemberHttp;
-import turtlelab.join.elastic.JoinRequest;
-import turtlelab.join.elastic.JoinStrategy;
-import turtlelab.join.registry.DiscoveryUrl;
-import turtlelab.join.srv.DnsJavaResolver;
-import turtlelab.join.srv.SrvCluster;
-import turtlelab.join.tls.Tls;
+import turtlelab.common.client.MemberHttp;
+import turtlelab.common.discovery.DiscoveryUrl;
+import turtlelab.common.discovery.dns.DnsJavaResolver;
+import turtlelab.common.discovery.dns.SrvCluster;
+import turtlelab.common.membership.auto.AutoClusterState;
+import turtlelab.common.membership.join.JoinRequest;
+import turtlelab.common.membership.join.JoinStrategy;
+import turtlelab.common.tls.Tls;
 import turtlelab.node.app.flags.ConfigException;
-import turtlelab.node.app.flags.GoDurationParser;
 import turtlelab.node.app.flags.FlagSettings;
+import turtlelab.node.app.flags.GoDurationParser;
 import turtlelab.node.discovery.DiscoveryMethod;
 
 /**
@@ -27,9 +27,10 @@ public final class DiscoveryFlags {
     private DiscoveryFlags() {}
 
     /**
- * Parses the discovery method.
- * @throws ConfigException when the flags conflict
- */
+     * Parses the discovery method.
+     *
+     * @throws ConfigException when the flags conflict
+     */
     public static DiscoveryMethod read(FlagSettings settings) throws ConfigException {
         checkNameServer(settings);
         var source = source(settings);
@@ -39,7 +40,8 @@ public final class DiscoveryFlags {
                     source.orElseThrow(
                             () ->
                                     ConfigException.refused(
-                                            "--join-strategy needs --discovery, --discovery-srv or --seeds to find the members")));
+                                            "--join-strategy needs --discovery, --discovery-srv or"
+                                                    + " --seeds to find the members")));
         }
         if (source.isPresent()) {
             return source.get();
@@ -51,7 +53,8 @@ public final class DiscoveryFlags {
         return new DiscoveryMethod.StaticList();
     }
 
-    private static Optional<DiscoveryMethod.Dynamic> source(FlagSettings settings) throws ConfigException {
+    private static Optional<DiscoveryMethod.Dynamic> source(FlagSettings settings)
+            throws ConfigException {
         if (!settings.text("discovery").isEmpty()) {
             return Optional.of(new DiscoveryMethod.ServiceUrl(service(settings)));
         }
@@ -65,7 +68,8 @@ public final class DiscoveryFlags {
         return seeds.isEmpty() ? Optional.empty() : Optional.of(new DiscoveryMethod.Seeds(seeds));
     }
 
-    private static List<String> clientUrls(FlagSettings settings, String flag) throws ConfigException {
+    private static List<String> clientUrls(FlagSettings settings, String flag)
+            throws ConfigException {
         var urls =
                 AutoClusterState.urls(settings.text(flag)).stream()
                         .map(url -> url.contains("://") ? url : "http://" + url)
@@ -83,7 +87,8 @@ public final class DiscoveryFlags {
         var token = settings.text("discovery-token");
         if (endpoints.isEmpty() || !token.matches("[^/\\s]+")) {
             throw ConfigException.refused(
-                    "--discovery-endpoints and --discovery-token go together: client URLs of a running cluster, and a token without a slash");
+                    "--discovery-endpoints and --discovery-token go together: client URLs of a"
+                            + " running cluster, and a token without a slash");
         }
         return new DiscoveryMethod.V3Keys(endpoints, token);
     }

@@ -4,9 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The mapping of elastic-etcd's variables to ours; if both are set, ours wins.
- */
+/** The mapping of elastic-etcd's variables to ours; if both are set, ours wins. */
 public final class ElasticEnvironment {
     private static final String PREFIX = "ELASTIC_ETCD_";
     private static final List<String> NAMES =

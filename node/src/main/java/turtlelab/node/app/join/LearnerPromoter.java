@@ -7,13 +7,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import turtlelab.join.base.Clock;
+import turtlelab.common.base.Clock;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.member.MemberService;
 import turtlelab.node.replica.Replica;
 
 /**
- * A task that requests this learner's promotion, the second half of a one-step join. The leader refuses until the learner has caught up, so frequent retries are harmless. After a timeout it gives up, and an operator must promote the member.
+ * A task that requests this learner's promotion, the second half of a one-step join. The leader
+ * refuses until the learner has caught up, so frequent retries are harmless. After a timeout it
+ * gives up, and an operator must promote the member.
  */
 public final class LearnerPromoter implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LearnerPromoter.class);
@@ -30,9 +32,7 @@ public final class LearnerPromoter implements AutoCloseable {
         this.self = self;
     }
 
-    /**
- * Starts requesting promotion on its own thread, until this member is a voter.
- */
+    /** Starts requesting promotion on its own thread, until this member is a voter. */
     public static LearnerPromoter start(Replica replica, MemberService members) {
         var promoter = new LearnerPromoter(members, replica.self());
         Thread.ofVirtual().name("promoter").start(promoter::run);
@@ -58,9 +58,7 @@ public final class LearnerPromoter implements AutoCloseable {
         }
     }
 
-    /**
- * An empty member list means that nothing has been replicated yet, not that it is a voter.
- */
+    /** An empty member list means that nothing has been replicated yet, not that it is a voter. */
     private boolean isVoter() {
         return members.list().find(self).filter(member -> !member.learner()).isPresent();
     }

@@ -1,6 +1,4 @@
-/**
- * The discovery flags, and the promotion of a node that has joined as a learner.
- */
+/** The discovery flags, and the promotion of a node that has joined as a learner. */
 @NullMarked
 package turtlelab.node.app.join;
 

@@ -6,7 +6,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import turtlelab.join.tls.TlsFileException;
+import turtlelab.common.tls.TlsFileException;
 import turtlelab.node.app.flags.ConfigException;
 import turtlelab.node.app.flags.FlagSettings;
 import turtlelab.node.auth.Authenticator;
@@ -18,16 +18,19 @@ import turtlelab.node.tls.PortTlsConfig;
 
 /**
  * A node's TLS and authentication settings, before any file is read.
+ *
  * @param warnings to log at startup
  */
 public record SecurityConfig(
-        PortTlsConfig client, PortTlsConfig peer, TokenFlags tokens, int bcryptCost, List<String> warnings) {
+        PortTlsConfig client,
+        PortTlsConfig peer,
+        TokenFlags tokens,
+        int bcryptCost,
+        List<String> warnings) {
     private static final int MIN_COST = 4;
     private static final int MAX_COST = 31;
 
-    /**
- * The loaded TLS contexts and authenticator.
- */
+    /** The loaded TLS contexts and authenticator. */
     public record Loaded(PortTls client, PortTls peer, Authenticator authenticator) {}
 
     /** Reads the flags of a node with this data dir. */
@@ -59,14 +62,17 @@ public record SecurityConfig(
     }
 
     /**
- * Reads all files, for a node that listens on these URLs.
- * @throws IOException whose message names the file and the fix
- */
+     * Reads all files, for a node that listens on these URLs.
+     *
+     * @throws IOException whose message names the file and the fix
+     */
     public Loaded open(UrlSet clients, UrlSet peers, TimeSource time) throws IOException {
         try {
             var authenticator =
-                    new Authenticator(new PasswordHasher(new SecureRandom(), bcryptCost), tokens.open(time));
-            return new Loaded(PortTls.open(client, clients), PortTls.open(peer, peers), authenticator);
+                    new Authenticator(
+                            new PasswordHasher(new SecureRandom(), bcryptCost), tokens.open(time));
+            return new Loaded(
+                    PortTls.open(client, clients), PortTls.open(peer, peers), authenticator);
         } catch (TlsFileException e) {
             throw new IOException(e.getMessage());
         }

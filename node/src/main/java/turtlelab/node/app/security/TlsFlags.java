@@ -5,19 +5,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import turtlelab.join.tls.TlsFiles;
+import turtlelab.common.tls.TlsFiles;
 import turtlelab.node.app.flags.ConfigException;
 import turtlelab.node.app.flags.FlagSettings;
 import turtlelab.node.base.HttpUrl;
 import turtlelab.node.base.UrlSet;
-import turtlelab.node.tls.ClientCertPolicy;
 import turtlelab.node.tls.CipherSuites;
+import turtlelab.node.tls.ClientCertPolicy;
 import turtlelab.node.tls.PortTlsConfig;
 import turtlelab.node.tls.TlsVersions;
 
-/**
- * The TLS flags of one port; those of the peer port begin with {@code peer-}.
- */
+/** The TLS flags of one port; those of the peer port begin with {@code peer-}. */
 record TlsFlags(FlagSettings settings, boolean ofPeers) {
     PortTlsConfig rules(Path data) throws ConfigException {
         boolean selfSigned = generatesCertificate();
@@ -85,9 +83,7 @@ record TlsFlags(FlagSettings settings, boolean ofPeers) {
                                 + " with HTTPS scheme");
     }
 
-    /**
- * Warnings about likely misconfigurations.
- */
+    /** Warnings about likely misconfigurations. */
     List<String> warnings() {
         var all = new ArrayList<String>();
         if (given().hasIdentity() && bool("auto-tls")) {

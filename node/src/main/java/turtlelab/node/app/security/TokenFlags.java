@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import turtlelab.node.app.flags.ConfigException;
-import turtlelab.node.app.flags.GoDurationParser;
 import turtlelab.node.app.flags.FlagSettings;
+import turtlelab.node.app.flags.GoDurationParser;
 import turtlelab.node.auth.JwtSignMethod;
 import turtlelab.node.auth.JwtTokens;
 import turtlelab.node.auth.SimpleTokens;
@@ -18,6 +18,7 @@ import turtlelab.node.base.TimeSource;
 
 /**
  * The parsed {@code --auth-token}: a token type and comma-separated options.
+ *
  * @param kind {@code simple}, {@code jwt}, or empty for no tokens
  */
 public record TokenFlags(String kind, Map<String, String> options, Duration ttl) {

@@ -1,6 +1,4 @@
-/**
- * The TLS and token flags, and the loading of their files at startup.
- */
+/** The TLS and token flags, and the loading of their files at startup. */
 @NullMarked
 package turtlelab.node.app.security;
 

@@ -4,7 +4,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /**
- * A helper that syncs in the background while a storage is filled, so that the final sync is short. Only that one is checked: after a failed sync, a storage fails all later ones.
+ * A helper that syncs in the background while a storage is filled, so that the final sync is short.
+ * Only that one is checked: after a failed sync, a storage fails all later ones.
  */
 final class BackgroundSync implements AutoCloseable {
     static final long STEP_BYTES = 32 << 20;
@@ -19,9 +20,7 @@ final class BackgroundSync implements AutoCloseable {
         this.sync = sync;
     }
 
-    /**
- * Starts a sync if enough has been written and none is running.
- */
+    /** Starts a sync if enough has been written and none is running. */
     void syncIfDue() {
         if (inFlight.isDone() && written.getAsLong() - bytesAtLastSync >= STEP_BYTES) {
             bytesAtLastSync = written.getAsLong();

@@ -8,7 +8,9 @@ import turtlelab.node.snapshot.ChecksumPolicy;
 import turtlelab.node.snapshot.SnapshotFile;
 
 /**
- * The commands {@code turtled snapshot status FILE} and {@code turtled snapshot restore FILE [flags]}. They are in the node, since only it knows the data dir and snapshot formats; {@code labctl ctl snapshot} runs them.
+ * The commands {@code turtled snapshot status FILE} and {@code turtled snapshot restore FILE
+ * [flags]}. They are in the node, since only it knows the data dir and snapshot formats; {@code
+ * labctl ctl snapshot} runs them.
  */
 public final class NodeSnapshotCommand {
     private static final int FAILED = 1;

@@ -10,7 +10,9 @@ import turtlelab.node.base.UrlSet;
 import turtlelab.node.discovery.BootstrapFlags;
 
 /**
- * The flags of {@code snapshot restore}: etcdctl's with its defaults, and two more from etcdutl 3.5.
+ * The flags of {@code snapshot restore}: etcdctl's with its defaults, and two more from etcdutl
+ * 3.5.
+ *
  * @param skippedRevisions added to the snapshot's latest revision
  * @param markCompacted whether all revisions up to there are marked as compacted
  */
@@ -36,9 +38,10 @@ record RestoreFlags(
     private static final Set<String> BOOLEAN_FLAGS = Set.of("skip-hash-check", "mark-compacted");
 
     /**
- * Parses the arguments after the file name.
- * @throws IllegalArgumentException with a user-facing message
- */
+     * Parses the arguments after the file name.
+     *
+     * @throws IllegalArgumentException with a user-facing message
+     */
     static RestoreFlags parse(List<String> args) {
         var values = new HashMap<>(DEFAULTS);
         for (var rest = args.iterator(); rest.hasNext(); ) {

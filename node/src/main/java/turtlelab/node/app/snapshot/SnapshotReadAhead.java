@@ -8,11 +8,12 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CancellationException;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.storage.StateSnapshotSink;
 import turtlelab.node.storage.SnapshotMetadata;
+import turtlelab.node.storage.StateSnapshotSink;
 
 /**
- * A pipeline that reads a file on its own thread while the caller's thread stores the data. Only a few batches are queued between them, so memory stays bounded.
+ * A pipeline that reads a file on its own thread while the caller's thread stores the data. Only a
+ * few batches are queued between them, so memory stays bounded.
  */
 final class SnapshotReadAhead implements StateSnapshotSink {
     private static final int BATCH_BYTES = 512 << 10;
@@ -24,9 +25,7 @@ final class SnapshotReadAhead implements StateSnapshotSink {
     private long bytes;
     private volatile boolean cancelled;
 
-    /**
- * A source that writes a file's whole content to a sink.
- */
+    /** A source that writes a file's whole content to a sink. */
     interface Source {
         void writeTo(StateSnapshotSink sink) throws IOException;
     }
@@ -40,9 +39,10 @@ final class SnapshotReadAhead implements StateSnapshotSink {
     private SnapshotReadAhead() {}
 
     /**
- * Like {@code source.writeTo(sink)}, with the same failures. The reader has finished on return.
- * @param afterBatch runs after each batch
- */
+     * Like {@code source.writeTo(sink)}, with the same failures. The reader has finished on return.
+     *
+     * @param afterBatch runs after each batch
+     */
     static void run(Source source, StateSnapshotSink sink, Runnable afterBatch) throws IOException {
         var ahead = new SnapshotReadAhead();
         var _ = Thread.ofPlatform().daemon().name("read-ahead").start(() -> ahead.read(source));
@@ -63,9 +63,7 @@ final class SnapshotReadAhead implements StateSnapshotSink {
         }
     }
 
-    /**
- * Always queues a final batch, even on failure, so the consumer never waits forever.
- */
+    /** Always queues a final batch, even on failure, so the consumer never waits forever. */
     private void read(Source source) {
         try {
             source.writeTo(this);

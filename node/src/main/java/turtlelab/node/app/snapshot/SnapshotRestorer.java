@@ -16,15 +16,15 @@ import turtlelab.node.consensus.LogPosition;
 import turtlelab.node.consensus.Membership;
 import turtlelab.node.consensus.MembershipChange;
 import turtlelab.node.consensus.Peer;
-import turtlelab.node.consensus.log.FileLogDirectory;
-import turtlelab.node.consensus.log.Wal;
+import turtlelab.node.consensus.wal.FileLogDirectory;
+import turtlelab.node.consensus.wal.Wal;
 import turtlelab.node.discovery.Bootstrap;
 import turtlelab.node.discovery.BootstrapDecision;
 import turtlelab.node.discovery.DataDir;
 import turtlelab.node.discovery.NodeIdentity;
 import turtlelab.node.discovery.RemoteCluster;
 import turtlelab.node.discovery.UrlComparison;
-import turtlelab.node.replica.wire.MembershipCodec;
+import turtlelab.node.replica.codec.MembershipCodec;
 import turtlelab.node.snapshot.ChecksumPolicy;
 import turtlelab.node.snapshot.SnapshotFile;
 import turtlelab.node.state.StateRestorer;
@@ -32,7 +32,8 @@ import turtlelab.node.storage.SnapshotMetadata;
 import turtlelab.node.storage.Storage;
 
 /**
- * A builder of a new cluster member's data dir from a snapshot. The member and the cluster get new IDs, so that they cannot be confused with the old ones. The directory is created atomically.
+ * A builder of a new cluster member's data dir from a snapshot. The member and the cluster get new
+ * IDs, so that they cannot be confused with the old ones. The directory is created atomically.
  */
 final class SnapshotRestorer {
     private static final long FIRST_TERM = 1;
@@ -43,15 +44,14 @@ final class SnapshotRestorer {
         this.flags = flags;
     }
 
-    /**
- * The member's identity, its initial revision, and warnings for the user.
- */
+    /** The member's identity, its initial revision, and warnings for the user. */
     record Restored(NodeIdentity identity, long revision, List<String> warnings) {}
 
     /**
- * Restores this snapshot.
- * @throws IOException with a user-facing message
- */
+     * Restores this snapshot.
+     *
+     * @throws IOException with a user-facing message
+     */
     Restored from(Path snapshot) throws IOException {
         var target = flags.dataDir();
         if (Files.exists(target)) {
@@ -67,9 +67,7 @@ final class SnapshotRestorer {
         }
     }
 
-    /**
- * Builds it under a unique temporary name, so that no existing folder has to be removed.
- */
+    /** Builds it under a unique temporary name, so that no existing folder has to be removed. */
     private long make(Path target, SnapshotFile file, NodeIdentity identity) throws IOException {
         var parent = Objects.requireNonNull(target.toAbsolutePath().getParent());
         Files.createDirectories(parent);
@@ -96,13 +94,16 @@ final class SnapshotRestorer {
     }
 
     /**
- * The log starts after the state, as if truncated there: the snapshot's data is in no entry, so a member that joins later must get a snapshot.
- */
+     * The log starts after the state, as if truncated there: the snapshot's data is in no entry, so
+     * a member that joins later must get a snapshot.
+     */
     private long fill(Path tempDir, SnapshotFile file, NodeIdentity identity) throws IOException {
         try (var data = DataDir.open(tempDir)) {
             var members = members(identity.initialMembers());
             var begin = new LogPosition(identity.initialMembers().size(), FIRST_TERM);
-            var metadata = new SnapshotMetadata(begin.index(), begin.term(), MembershipCodec.encode(members));
+            var metadata =
+                    new SnapshotMetadata(
+                            begin.index(), begin.term(), MembershipCodec.encode(members));
             long revision;
             try (var storage = Storage.open(data.member().resolve("state.mv"))) {
                 var stateRestorer = new StateRestorer(storage);
@@ -110,7 +111,8 @@ final class SnapshotRestorer {
                     SnapshotReadAhead.run(file::read, stateRestorer, disk::syncIfDue);
                 }
                 revision =
-                        stateRestorer.finish(metadata, flags.skippedRevisions(), flags.markCompacted());
+                        stateRestorer.finish(
+                                metadata, flags.skippedRevisions(), flags.markCompacted());
             }
             try (var log = new Wal(FileLogDirectory.open(walIn(tempDir)), Wal.SEGMENT_BYTES)) {
                 log.restart(begin, new HardState(FIRST_TERM, MemberId.NONE, begin.index()));
@@ -120,9 +122,7 @@ final class SnapshotRestorer {
         }
     }
 
-    /**
- * The WAL path, adjusted while the data dir still has its temporary name.
- */
+    /** The WAL path, adjusted while the data dir still has its temporary name. */
     private Path walIn(Path tempDir) {
         return flags.walDir().startsWith(flags.dataDir())
                 ? tempDir.resolve(flags.dataDir().relativize(flags.walDir()))

@@ -1,6 +1,4 @@
-/**
- * {@code turtled snapshot}: inspects a snapshot file, or restores a data dir from it.
- */
+/** {@code turtled snapshot}: inspects a snapshot file, or restores a data dir from it. */
 @NullMarked
 package turtlelab.node.app.snapshot;
 

@@ -5,9 +5,9 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.Membership;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.RaftSnapshotMeta;
 import turtlelab.node.consensus.RaftSnapshotWriter;
 import turtlelab.node.consensus.StateMachine;
@@ -17,7 +17,8 @@ import turtlelab.node.consensus.wire.ChangeCodec;
 import turtlelab.node.consensus.wire.MalformedMessageException;
 
 /**
- * The apply thread's logic: applies each entry once and in order, with snapshot captures, installs and other tasks in between.
+ * The apply thread's logic: applies each entry once and in order, with snapshot captures, installs
+ * and other tasks in between.
  */
 public final class ApplyWorker {
     private final StateMachine machine;
@@ -31,28 +32,27 @@ public final class ApplyWorker {
         this.membership = start.membership();
     }
 
-    /**
- * A task for the apply thread.
- */
+    /** A task for the apply thread. */
     public sealed interface Task {
         record Apply(List<RaftEntry> entries) implements Task {}
 
         record Capture(long transfer) implements Task {}
 
-        /**
- * An action submitted by the state machine's owner.
- */
+        /** An action submitted by the state machine's owner. */
         record Run(Runnable action) implements Task {}
 
-        record Install(long transfer, RaftSnapshotMeta metadata, RaftSnapshotWriter writer) implements Task {}
+        record Install(long transfer, RaftSnapshotMeta metadata, RaftSnapshotWriter writer)
+                implements Task {}
     }
 
     /**
- * Runs the tasks in order; consecutive entries form one batch. One thread at a time, and never after a failure: either would produce state that the log does not explain.
- */
+     * Runs the tasks in order; consecutive entries form one batch. One thread at a time, and never
+     * after a failure: either would produce state that the log does not explain.
+     */
     public void run(List<Task> tasks, Consumer<EngineEvent> done) {
         if (!busy.compareAndSet(false, true)) {
-            throw new IllegalStateException("the state is being changed concurrently, or an earlier apply failed");
+            throw new IllegalStateException(
+                    "the state is being changed concurrently, or an earlier apply failed");
         }
         runExclusively(tasks, done);
         busy.set(false);
@@ -85,9 +85,7 @@ public final class ApplyWorker {
         done.accept(new EngineEvent.Applied(applied, membership, machine.durableIndex()));
     }
 
-    /**
- * Skips entries that a snapshot already includes.
- */
+    /** Skips entries that a snapshot already includes. */
     private void apply(RaftEntry entry) {
         if (entry.index() <= applied) {
             return;
@@ -114,7 +112,8 @@ public final class ApplyWorker {
             var applied = new AppliedChange(proposal.change(), proposal.context(), refusal);
             machine.changeMembership(entry, applied, membership);
         } catch (MalformedMessageException e) {
-            throw new IllegalStateException("entry " + entry.index() + " is not a valid membership change", e);
+            throw new IllegalStateException(
+                    "entry " + entry.index() + " is not a valid membership change", e);
         }
     }
 

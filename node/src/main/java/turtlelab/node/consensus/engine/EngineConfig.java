@@ -5,6 +5,7 @@ import turtlelab.node.consensus.raft.RaftRules;
 
 /**
  * The configuration of an engine.
+ *
  * @param chunkBytes the size of snapshot chunks
  * @param chunksInFlight the maximum of unacknowledged chunks
  * @param snapshotBytesPerTick the maximum read from one snapshot per tick
@@ -30,9 +31,7 @@ public record EngineConfig(
                 raft, other, chunkBytes, chunksInFlight, snapshotBytesPerTick, keptInLog);
     }
 
-    /**
- * A copy with another chunk size and log retention.
- */
+    /** A copy with another chunk size and log retention. */
     public EngineConfig withSnapshots(int chunk, int kept) {
         return new EngineConfig(raft, rules, chunk, chunksInFlight, snapshotBytesPerTick, kept);
     }

@@ -13,9 +13,7 @@ import turtlelab.node.consensus.RaftSnapshotMeta;
 import turtlelab.node.consensus.RaftSnapshotReader;
 import turtlelab.node.consensus.RaftSnapshotWriter;
 
-/**
- * An input of the {@link EngineLoop}: from outside, or from a task that it dispatched.
- */
+/** An input of the {@link EngineLoop}: from outside, or from a task that it dispatched. */
 public sealed interface EngineEvent {
     EngineEvent TICK = new Tick();
 
@@ -28,9 +26,8 @@ public sealed interface EngineEvent {
     record Propose(Bytes command, Consumer<RaftRefusal> refused) implements EngineEvent {}
 
     /**
- * 
- * @param term 0, or the only term in which it may be accepted
- */
+     * @param term 0, or the only term in which it may be accepted
+     */
     record ProposeChange(
             MembershipChange change, Bytes context, long term, Consumer<RaftRefusal> refused)
             implements EngineEvent {}
@@ -39,14 +36,10 @@ public sealed interface EngineEvent {
 
     record TransferLeader(MemberId to, TransferCallback callback) implements EngineEvent {}
 
-    /**
- * An action of the state machine's owner, to run between two batches.
- */
+    /** An action of the state machine's owner, to run between two batches. */
     record RunOnApply(Runnable action) implements EngineEvent {}
 
-    /**
- * A read-only callback to run on the engine's thread.
- */
+    /** A read-only callback to run on the engine's thread. */
     record Inspect(Runnable observer) implements EngineEvent {}
 
     /** Disk tasks up to the number are synced. */
@@ -60,19 +53,13 @@ public sealed interface EngineEvent {
     /** A snapshot to be sent was captured. */
     record Captured(long transfer, RaftSnapshotReader reader) implements EngineEvent {}
 
-    /**
- * The next chunk of a snapshot to be sent.
- */
+    /** The next chunk of a snapshot to be sent. */
     record ChunkRead(long transfer, Bytes data, boolean last) implements EngineEvent {}
 
-    /**
- * The writer for an incoming snapshot is open.
- */
+    /** The writer for an incoming snapshot is open. */
     record Opened(long transfer, RaftSnapshotWriter writer) implements EngineEvent {}
 
-    /**
- * A chunk was written; the size is the snapshot's total so far.
- */
+    /** A chunk was written; the size is the snapshot's total so far. */
     record ChunkWritten(long transfer, long size, boolean last) implements EngineEvent {}
 
     /** The state equals the snapshot, or had already passed it. */

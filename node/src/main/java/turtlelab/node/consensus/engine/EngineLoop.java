@@ -10,13 +10,16 @@ import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.RaftRefusal;
 import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.consensus.RaftStatus;
-import turtlelab.node.consensus.raft.RaftInput;
 import turtlelab.node.consensus.raft.Raft;
 import turtlelab.node.consensus.raft.RaftInitialState;
+import turtlelab.node.consensus.raft.RaftInput;
 import turtlelab.node.consensus.raft.Ready;
 
 /**
- * The event loop of one {@link Raft}: events in, tasks out. It has no thread, clock or randomness of its own, so the simulator drives the very same class. {@link #handle} any number of events, then {@link #flush}: everything between two flushes is one batch on disk and on the wire. Not thread-safe.
+ * The event loop of one {@link Raft}: events in, tasks out. It has no thread, clock or randomness
+ * of its own, so the simulator drives the very same class. {@link #handle} any number of events,
+ * then {@link #flush}: everything between two flushes is one batch on disk and on the wire. Not
+ * thread-safe.
  */
 public final class EngineLoop {
     private static final int RUN_SHIFT = 40;
@@ -36,17 +39,17 @@ public final class EngineLoop {
     private long durable;
     private Membership membership;
 
-    /**
- * Whether the core got snapshot input after the last flush had collected its output.
- */
+    /** Whether the core got snapshot input after the last flush had collected its output. */
     private boolean hasLateInput;
 
     /**
- * 
- * @param random seeds the request IDs, so it must differ each time the node starts
- */
+     * @param random seeds the request IDs, so it must differ each time the node starts
+     */
     public EngineLoop(
-            EngineConfig config, EnginePorts ports, RandomGenerator random, RaftInitialState start) {
+            EngineConfig config,
+            EnginePorts ports,
+            RandomGenerator random,
+            RaftInitialState start) {
         this.config = config;
         this.ports = ports;
         this.lastId = random.nextLong() << RUN_SHIFT;
@@ -58,9 +61,7 @@ public final class EngineLoop {
         }
     }
 
-    /**
- * Handles one event.
- */
+    /** Handles one event. */
     public void handle(EngineEvent event) {
         if (event instanceof EngineEvent.Propose propose) {
             addToBatch(propose);
@@ -73,7 +74,8 @@ public final class EngineLoop {
                 snapshots.tick();
             }
             case EngineEvent.Arrived(var message) -> raft.step(new RaftInput.Received(message));
-            case EngineEvent.Unreachable(var member) -> raft.step(new RaftInput.PeerUnreachable(member));
+            case EngineEvent.Unreachable(var member) ->
+                    raft.step(new RaftInput.PeerUnreachable(member));
             case EngineEvent.Propose _ -> {}
             case EngineEvent.ProposeChange propose -> propose(propose);
             case EngineEvent.ReadIndex(var callback) -> {
@@ -105,9 +107,10 @@ public final class EngineLoop {
     }
 
     /**
- * Dispatches all output of the events since the last flush.
- * @return whether role, term or leader changed
- */
+     * Dispatches all output of the events since the last flush.
+     *
+     * @return whether role, term or leader changed
+     */
     public boolean flush() {
         proposeBatch();
         var ready = raft.ready();
@@ -139,8 +142,9 @@ public final class EngineLoop {
     }
 
     /**
- * The number of ticks until a timer may fire; 1 is the next. Earlier ticks may be delivered late, as long as they come before any other event. Valid after a {@link #flush}.
- */
+     * The number of ticks until a timer may fire; 1 is the next. Earlier ticks may be delivered
+     * late, as long as they come before any other event. Valid after a {@link #flush}.
+     */
     public int ticksUntilDue() {
         return snapshots.isIdle() && !hasLateInput ? raft.ticksUntilDue() : 1;
     }
@@ -158,24 +162,22 @@ public final class EngineLoop {
         return raft;
     }
 
-    /**
- * Fails all pending requests, at shutdown.
- */
+    /** Fails all pending requests, at shutdown. */
     public void stop() {
         proposers.forEach(proposer -> proposer.accept(RaftRefusal.STOPPED));
         proposers.clear();
         requests.refuseAll(RaftRefusal.STOPPED);
     }
 
-    /**
- * Fails an event that was still queued at shutdown.
- */
+    /** Fails an event that was still queued at shutdown. */
     public void refuse(EngineEvent event) {
         switch (event) {
             case EngineEvent.Propose(_, var refused) -> refused.accept(RaftRefusal.STOPPED);
-            case EngineEvent.ProposeChange(_, _, _, var refused) -> refused.accept(RaftRefusal.STOPPED);
+            case EngineEvent.ProposeChange(_, _, _, var refused) ->
+                    refused.accept(RaftRefusal.STOPPED);
             case EngineEvent.ReadIndex(var callback) -> callback.refused(RaftRefusal.STOPPED);
-            case EngineEvent.TransferLeader(_, var callback) -> callback.refused(RaftRefusal.STOPPED);
+            case EngineEvent.TransferLeader(_, var callback) ->
+                    callback.refused(RaftRefusal.STOPPED);
             default -> {}
         }
     }
@@ -209,7 +211,8 @@ public final class EngineLoop {
     }
 
     private void propose(EngineEvent.ProposeChange propose) {
-        if (propose.term() != 0 && !(raft.isLeader() && raft.hardState().term() == propose.term())) {
+        if (propose.term() != 0
+                && !(raft.isLeader() && raft.hardState().term() == propose.term())) {
             propose.refused().accept(RaftRefusal.NOT_LEADER);
             return;
         }

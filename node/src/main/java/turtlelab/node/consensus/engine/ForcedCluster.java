@@ -8,18 +8,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.Membership;
 import turtlelab.node.consensus.MembershipChange;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.StateMachine.AppliedState;
-import turtlelab.node.consensus.log.LogStore;
+import turtlelab.node.consensus.wal.LogStore;
 import turtlelab.node.consensus.wire.ChangeCodec;
 import turtlelab.node.consensus.wire.MalformedMessageException;
 
 /**
- * The implementation of {@code --force-new-cluster}: makes this member the only one, with the data it has, after a permanent loss of quorum. Appends the removal of all other members to the log, in a new term and marked committed, as if this member had been elected. <p>All log entries are kept, even those not known here to be committed: the lost members may have acknowledged them. (etcd discards them.)
+ * The implementation of {@code --force-new-cluster}: makes this member the only one, with the data
+ * it has, after a permanent loss of quorum. Appends the removal of all other members to the log, in
+ * a new term and marked committed, as if this member had been elected.
+ *
+ * <p>All log entries are kept, even those not known here to be committed: the lost members may have
+ * acknowledged them. (etcd discards them.)
  */
 public final class ForcedCluster {
     private static final Logger LOG = LoggerFactory.getLogger(ForcedCluster.class);
@@ -31,8 +36,8 @@ public final class ForcedCluster {
     }
 
     /**
- * Appends the changes that make this the only member, unless it already is. Durable on return.
- */
+     * Appends the changes that make this the only member, unless it already is. Durable on return.
+     */
     public static void force(LogStore log, AppliedState state, MemberId self) throws IOException {
         var found = log.recovered();
         var last = Math.max(found.last().index(), state.position().index());
@@ -71,8 +76,8 @@ public final class ForcedCluster {
     }
 
     /**
- * After a power loss during the write, the removals may be in the log but not marked committed.
- */
+     * After a power loss during the write, the removals may be in the log but not marked committed.
+     */
     private static void commitAll(LogStore log, LogStore.Recovered found) throws IOException {
         var hard = found.hardState();
         if (hard.commit() < found.last().index()) {
@@ -81,9 +86,7 @@ public final class ForcedCluster {
         }
     }
 
-    /**
- * The membership as of the end of the log.
- */
+    /** The membership as of the end of the log. */
     private static Membership membership(LogStore log, LogStore.Recovered found, AppliedState state)
             throws IOException {
         var changes = new ArrayList<RaftEntry>();
@@ -107,7 +110,8 @@ public final class ForcedCluster {
             var change = ChangeCodec.decode(entry.data()).change();
             return membership.refusal(change).isPresent() ? membership : membership.after(change);
         } catch (MalformedMessageException e) {
-            throw new IOException("entry " + entry.index() + " of the log is not a valid membership change", e);
+            throw new IOException(
+                    "entry " + entry.index() + " of the log is not a valid membership change", e);
         }
     }
 }

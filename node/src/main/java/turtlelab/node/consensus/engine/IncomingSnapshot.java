@@ -3,15 +3,13 @@ package turtlelab.node.consensus.engine;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.consensus.RaftMessage;
-import turtlelab.node.consensus.RaftMessage.SnapshotResponse;
-import turtlelab.node.consensus.RaftMessage.SnapshotResponse.Stage;
 import turtlelab.node.consensus.RaftMessage.SnapshotChunk;
 import turtlelab.node.consensus.RaftMessage.SnapshotOffer;
+import turtlelab.node.consensus.RaftMessage.SnapshotResponse;
+import turtlelab.node.consensus.RaftMessage.SnapshotResponse.Stage;
 import turtlelab.node.consensus.RaftSnapshotWriter;
 
-/**
- * One incoming snapshot: opened, written chunk by chunk, and installed when complete.
- */
+/** One incoming snapshot: opened, written chunk by chunk, and installed when complete. */
 final class IncomingSnapshot {
     private static final int MAX_IGNORED_PROBES = 8;
 
@@ -39,16 +37,12 @@ final class IncomingSnapshot {
         return offer;
     }
 
-    /**
- * Whether its writer is not open yet.
- */
+    /** Whether its writer is not open yet. */
     boolean opening() {
         return opening;
     }
 
-    /**
- * Whether it is too late to replace it with another snapshot.
- */
+    /** Whether it is too late to replace it with another snapshot. */
     boolean installing() {
         return installing;
     }
@@ -60,8 +54,10 @@ final class IncomingSnapshot {
     }
 
     /**
- * Handles the sender's progress probe. During a write it is ignored, since the current offset would look like a loss and a response follows anyway; but not forever, or the sender would time out.
- */
+     * Handles the sender's progress probe. During a write it is ignored, since the current offset
+     * would look like a loss and a response follows anyway; but not forever, or the sender would
+     * time out.
+     */
     void probed() {
         quietTicks = 0;
         if (installing) {
@@ -73,16 +69,12 @@ final class IncomingSnapshot {
         }
     }
 
-    /**
- * Counts a tick; returns how long the sender has been silent.
- */
+    /** Counts a tick; returns how long the sender has been silent. */
     int tick() {
         return ++quietTicks;
     }
 
-    /**
- * Accepts the next expected chunk; for any other, responds with the current offset.
- */
+    /** Accepts the next expected chunk; for any other, responds with the current offset. */
     void received(SnapshotChunk chunk) {
         quietTicks = 0;
         if (writer == null || chunk.offset() != accepted || installing || damaged(chunk)) {
@@ -102,14 +94,14 @@ final class IncomingSnapshot {
         respond(Stage.RECEIVING);
         if (last && writer != null) {
             ports.apply()
-                    .accept(new ApplyWorker.Task.Install(offer.transfer(), offer.metadata(), writer));
+                    .accept(
+                            new ApplyWorker.Task.Install(
+                                    offer.transfer(), offer.metadata(), writer));
             writer = null;
         }
     }
 
-    /**
- * Reports the progress to the sender.
- */
+    /** Reports the progress to the sender. */
     void respond(Stage stage) {
         RaftMessage response =
                 new SnapshotResponse(
@@ -117,9 +109,7 @@ final class IncomingSnapshot {
         ports.transport().send(offer.from(), response);
     }
 
-    /**
- * Discards the snapshot without installing it.
- */
+    /** Discards the snapshot without installing it. */
     void abandon() {
         if (writer != null) {
             ports.snapshots().accept(new SnapshotWorker.Task.CloseWriter(offer.transfer(), writer));

@@ -8,10 +8,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.StateMachine.AppliedState;
-import turtlelab.node.consensus.log.LogStore;
+import turtlelab.node.consensus.wal.LogStore;
 
 /**
- * The startup replay of entries that the state lacks and the engine will not hold in memory. They are read in small batches, so that the state is committed in between and memory use does not grow with the log.
+ * The startup replay of entries that the state lacks and the engine will not hold in memory. They
+ * are read in small batches, so that the state is committed in between and memory use does not grow
+ * with the log.
  */
 public final class LogReplay {
     private static final Logger LOG = LoggerFactory.getLogger(LogReplay.class);
@@ -28,18 +30,17 @@ public final class LogReplay {
         this.reached = state;
     }
 
-    /**
- * The apply logic, {@link ApplyWorker#run}, called before the apply thread exists.
- */
+    /** The apply logic, {@link ApplyWorker#run}, called before the apply thread exists. */
     public interface BatchApplier {
         void run(List<ApplyWorker.Task> tasks, Consumer<EngineEvent> done);
     }
 
     /**
- * Advances the state to where the in-memory log begins, if it is not there already.
- * @return the new applied state
- * @throws IllegalStateException when entries between state and log are missing
- */
+     * Advances the state to where the in-memory log begins, if it is not there already.
+     *
+     * @return the new applied state
+     * @throws IllegalStateException when entries between state and log are missing
+     */
     public static AppliedState into(AppliedState state, LogStore log, BatchApplier applier)
             throws IOException {
         var replay = new LogReplay(applier, state);

@@ -3,12 +3,10 @@ package turtlelab.node.consensus.engine;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
-import turtlelab.node.consensus.log.LogStore;
 import turtlelab.node.consensus.raft.log.DiskTask;
+import turtlelab.node.consensus.wal.LogStore;
 
-/**
- * The log thread's logic: writes a batch of tasks, syncs once, and reports completion.
- */
+/** The log thread's logic: writes a batch of tasks, syncs once, and reports completion. */
 public final class LogWorker {
     private final LogStore store;
 
@@ -16,21 +14,15 @@ public final class LogWorker {
         this.store = store;
     }
 
-    /**
- * A task for the log thread, executed strictly in order.
- */
+    /** A task for the log thread, executed strictly in order. */
     public sealed interface Task {
         record Persist(DiskTask task) implements Task {}
 
-        /**
- * Entries up to the index are in durable state and old enough to be truncated.
- */
+        /** Entries up to the index are in durable state and old enough to be truncated. */
         record Release(long upTo) implements Task {}
     }
 
-    /**
- * Any failure is fatal: nothing may be acknowledged after it.
- */
+    /** Any failure is fatal: nothing may be acknowledged after it. */
     public void run(List<Task> tasks, Consumer<EngineEvent> done) throws IOException {
         long written = 0;
         for (var task : tasks) {

@@ -11,7 +11,9 @@ import turtlelab.node.consensus.RaftMessage.SnapshotChunk;
 import turtlelab.node.consensus.RaftSnapshotReader;
 
 /**
- * One snapshot being sent to one follower: offered, then streamed with a window. Slow chunks are never resent. Instead a probe is queued after all chunks in flight, and whatever the follower lacks when it responds was lost.
+ * One snapshot being sent to one follower: offered, then streamed with a window. Slow chunks are
+ * never resent. Instead a probe is queued after all chunks in flight, and whatever the follower
+ * lacks when it responds was lost.
  */
 final class OutgoingSnapshot {
     private static final int PROBE_HEARTBEATS = 5;
@@ -36,7 +38,8 @@ final class OutgoingSnapshot {
     private int quietTicks;
     private int ticksSinceSent;
 
-    OutgoingSnapshot(EngineConfig config, EnginePorts ports, Route route, RaftSnapshotReader reader) {
+    OutgoingSnapshot(
+            EngineConfig config, EnginePorts ports, Route route, RaftSnapshotReader reader) {
         this.config = config;
         this.send = message -> ports.transport().send(message.to(), message);
         this.work = ports.snapshots();
@@ -47,22 +50,16 @@ final class OutgoingSnapshot {
         offer();
     }
 
-    /**
- * The sender, receiver, term and ID of a transfer.
- */
+    /** The sender, receiver, term and ID of a transfer. */
     record Route(MemberId from, MemberId to, long term, long transfer) {}
 
-    /**
- * A chunk and its send time; a resent chunk is not used to measure the link's speed.
- */
+    /** A chunk and its send time; a resent chunk is not used to measure the link's speed. */
     private record Sent(SnapshotChunk chunk, long tick, boolean resent) {
         long end() {
             return chunk.offset() + chunk.data().length();
         }
 
-        /**
- * An empty last chunk adds no byte: only the installation shows that it arrived.
- */
+        /** An empty last chunk adds no byte: only the installation shows that it arrived. */
         boolean isAckedBy(long received) {
             return end() <= received && !(chunk.last() && chunk.data().isEmpty());
         }
@@ -82,8 +79,9 @@ final class OutgoingSnapshot {
     }
 
     /**
- * Handles the follower's offset. A lower one than before is stale, or the follower restarted and lost its data: then it needs chunks that are gone here, and only a new snapshot helps.
- */
+     * Handles the follower's offset. A lower one than before is stale, or the follower restarted
+     * and lost its data: then it needs chunks that are gone here, and only a new snapshot helps.
+     */
     void onAck(long received) {
         boolean lost = probed && received == acknowledged;
         wanted = true;
@@ -125,9 +123,7 @@ final class OutgoingSnapshot {
         readMore();
     }
 
-    /**
- * Probes when idle; returns false if the follower has been silent or behind for too long.
- */
+    /** Probes when idle; returns false if the follower has been silent or behind for too long. */
     boolean tick() {
         now++;
         budget = config.snapshotBytesPerTick();
@@ -167,19 +163,31 @@ final class OutgoingSnapshot {
     private void offer() {
         send.accept(
                 new RaftMessage.SnapshotOffer(
-                        route.from(), route.to(), route.term(), route.transfer(), reader.metadata()));
+                        route.from(),
+                        route.to(),
+                        route.term(),
+                        route.transfer(),
+                        reader.metadata()));
     }
 
     private void readMore() {
-        if (wanted && !reading && !complete && budget > 0 && sendWindow.hasRoom(size - acknowledged)) {
+        if (wanted
+                && !reading
+                && !complete
+                && budget > 0
+                && sendWindow.hasRoom(size - acknowledged)) {
             reading = true;
-            work.accept(new SnapshotWorker.Task.Read(route.transfer(), reader, sendWindow.nextChunkBytes()));
+            work.accept(
+                    new SnapshotWorker.Task.Read(
+                            route.transfer(), reader, sendWindow.nextChunkBytes()));
         }
     }
 
     /**
- * A congestion window that limits the bytes in flight to what the link carries within a heartbeat. All other messages to the member queue behind them, and a follower that gets none for too long starts an election.
- */
+     * A congestion window that limits the bytes in flight to what the link carries within a
+     * heartbeat. All other messages to the member queue behind them, and a follower that gets none
+     * for too long starts an election.
+     */
     static final class SendWindow {
         private static final int MIN_CHUNK_BYTES = 4 << 10;
 
@@ -197,23 +205,20 @@ final class OutgoingSnapshot {
             this.window = minWindow;
         }
 
-        /**
- * The size of the next chunk.
- */
+        /** The size of the next chunk. */
         int nextChunkBytes() {
             return Math.clamp(window / config.chunksInFlight(), minWindow, config.chunkBytes());
         }
 
-        /**
- * Whether another chunk may be sent with this many bytes in flight.
- */
+        /** Whether another chunk may be sent with this many bytes in flight. */
         boolean hasRoom(long inFlight) {
             return inFlight + nextChunkBytes() <= window;
         }
 
         /**
- * Records an acknowledged chunk. One that took longer than the fastest was queued behind others; the window is then halved, once for all chunks that were in flight.
- */
+         * Records an acknowledged chunk. One that took longer than the fastest was queued behind
+         * others; the window is then halved, once for all chunks that were in flight.
+         */
         void onAck(int bytes, long sentAt, long now) {
             long took = now - sentAt;
             minRoundTrip = Math.min(minRoundTrip, took);

@@ -12,7 +12,8 @@ import turtlelab.node.consensus.RaftRefusal;
 import turtlelab.node.consensus.raft.Ready;
 
 /**
- * The callbacks of pending requests. A proposal's callback is called only on refusal, so a forwarded one stays here until newer ones evict it.
+ * The callbacks of pending requests. A proposal's callback is called only on refusal, so a
+ * forwarded one stays here until newer ones evict it.
  */
 final class PendingRequests {
     private static final int MAX_FORWARDED = 4096;
@@ -42,9 +43,7 @@ final class PendingRequests {
         transfers.put(id, callback);
     }
 
-    /**
- * Forgets a proposal that was appended here, since it can no longer be refused.
- */
+    /** Forgets a proposal that was appended here, since it can no longer be refused. */
     void accepted(long id) {
         proposals.remove(id);
     }
@@ -65,9 +64,7 @@ final class PendingRequests {
         }
     }
 
-    /**
- * Fails all pending reads and transfers, at shutdown.
- */
+    /** Fails all pending reads and transfers, at shutdown. */
     void refuseAll(RaftRefusal refusal) {
         var ids = new ArrayList<Long>(reads.keySet());
         ids.addAll(transfers.keySet());

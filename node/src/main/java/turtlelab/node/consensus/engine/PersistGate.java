@@ -7,9 +7,7 @@ import java.util.List;
 import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.RaftMessage.AppendAccepted;
 
-/**
- * A queue that holds back messages until the state that they depend on is durable.
- */
+/** A queue that holds back messages until the state that they depend on is durable. */
 final class PersistGate {
     private final Deque<Held> held = new ArrayDeque<>();
     private long submitted;
@@ -17,16 +15,12 @@ final class PersistGate {
 
     private record Held(long task, RaftMessage message) {}
 
-    /**
- * Records that a disk task was submitted.
- */
+    /** Records that a disk task was submitted. */
     void submitted(long task) {
         submitted = task;
     }
 
-    /**
- * Holds a message back until all tasks submitted so far are synced.
- */
+    /** Holds a message back until all tasks submitted so far are synced. */
     void hold(RaftMessage message) {
         held.addLast(new Held(submitted, message));
     }
@@ -35,9 +29,7 @@ final class PersistGate {
         persisted = Math.max(persisted, task);
     }
 
-    /**
- * Returns the messages that may be sent; of consecutive acknowledgements only the highest.
- */
+    /** Returns the messages that may be sent; of consecutive acknowledgements only the highest. */
     List<RaftMessage> release() {
         if (held.isEmpty() || held.getFirst().task() > persisted) {
             return List.of();

@@ -8,26 +8,25 @@ import java.util.List;
 import java.util.function.Function;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.MembershipChange;
 import turtlelab.node.consensus.Peer;
-import turtlelab.node.consensus.log.LogStore;
+import turtlelab.node.consensus.RaftEntry;
+import turtlelab.node.consensus.wal.LogStore;
 import turtlelab.node.consensus.wire.ChangeCodec;
 
-/**
- * The bootstrap entries of a cluster, identical on every initial member, as etcd writes them.
- */
+/** The bootstrap entries of a cluster, identical on every initial member, as etcd writes them. */
 public final class RaftBootstrap {
     private static final long FIRST_TERM = 1;
 
     private RaftBootstrap() {}
 
     /**
- * One added voter per entry, by ascending ID, all in term 1.
- * @param context the upper layer's data for each member
- */
+     * One added voter per entry, by ascending ID, all in term 1.
+     *
+     * @param context the upper layer's data for each member
+     */
     public static List<RaftEntry> entries(Collection<Peer> peers, Function<Peer, Bytes> context) {
         var entries = new ArrayList<RaftEntry>();
         for (var peer : peers.stream().sorted(Comparator.comparing(Peer::id)).toList()) {
@@ -49,8 +48,9 @@ public final class RaftBootstrap {
     }
 
     /**
- * Whether an initial member's log lacks all or some bootstrap entries, as after a power loss during the write. No vote is cast in the first term, so rewriting them loses nothing.
- */
+     * Whether an initial member's log lacks all or some bootstrap entries, as after a power loss
+     * during the write. No vote is cast in the first term, so rewriting them loses nothing.
+     */
     public static boolean isDue(LogStore.Recovered found) {
         return found.hardState().commit() == 0 && found.hardState().term() <= FIRST_TERM;
     }

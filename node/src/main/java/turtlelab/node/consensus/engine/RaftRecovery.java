@@ -6,19 +6,21 @@ import turtlelab.node.base.DataLossException;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.LogPosition;
 import turtlelab.node.consensus.StateMachine.AppliedState;
-import turtlelab.node.consensus.log.LogStore;
 import turtlelab.node.consensus.raft.RaftInitialState;
+import turtlelab.node.consensus.wal.LogStore;
 
-/**
- * The startup step that reconciles the log with the state.
- */
+/** The startup step that reconciles the log with the state. */
 public final class RaftRecovery {
     private RaftRecovery() {}
 
     /**
- * The initial Raft state, once {@link LogReplay} has advanced the state machine. State that is ahead of the log, or not in it, is a snapshot installed just before a crash: the log restarts after it. The recovered log is synced before use, since it may have been written but not synced.
- * @throws IllegalStateException when entries between state and log are missing
- */
+     * The initial Raft state, once {@link LogReplay} has advanced the state machine. State that is
+     * ahead of the log, or not in it, is a snapshot installed just before a crash: the log restarts
+     * after it. The recovered log is synced before use, since it may have been written but not
+     * synced.
+     *
+     * @throws IllegalStateException when entries between state and log are missing
+     */
     public static RaftInitialState start(LogStore store, AppliedState state) throws IOException {
         var found = store.recovered();
         var position = state.position();
@@ -59,14 +61,15 @@ public final class RaftRecovery {
     }
 
     /**
- * The rule that a member that started with state never sends the cluster's first entry. A follower without it has nothing and gets a snapshot, since the entries may be incomplete: restored data is in no entry, and logs restored by older versions begin with bootstrap entries like any other, so they cannot be recognized.
- */
+     * The rule that a member that started with state never sends the cluster's first entry. A
+     * follower without it has nothing and gets a snapshot, since the entries may be incomplete:
+     * restored data is in no entry, and logs restored by older versions begin with bootstrap
+     * entries like any other, so they cannot be recognized.
+     */
     static final class FirstEntry {
         private FirstEntry() {}
 
-        /**
- * The same start with a log that begins after the first entry, once that is applied.
- */
+        /** The same start with a log that begins after the first entry, once that is applied. */
         static RaftInitialState withheld(RaftInitialState start) {
             var applied = start.applied().position();
             var entries = start.entries();

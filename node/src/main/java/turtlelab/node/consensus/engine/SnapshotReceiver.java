@@ -3,13 +3,11 @@ package turtlelab.node.consensus.engine;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import turtlelab.node.consensus.RaftMessage.SnapshotResponse.Stage;
 import turtlelab.node.consensus.RaftMessage.SnapshotChunk;
 import turtlelab.node.consensus.RaftMessage.SnapshotOffer;
+import turtlelab.node.consensus.RaftMessage.SnapshotResponse.Stage;
 
-/**
- * The receiver of snapshots: one at a time, and the next starts only once the last is closed.
- */
+/** The receiver of snapshots: one at a time, and the next starts only once the last is closed. */
 final class SnapshotReceiver {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotReceiver.class);
 
@@ -26,9 +24,7 @@ final class SnapshotReceiver {
         this.ports = ports;
     }
 
-    /**
- * A newer offer replaces the transfer in progress, unless that is already complete.
- */
+    /** A newer offer replaces the transfer in progress, unless that is already complete. */
     void offered(SnapshotOffer offer) {
         var current = receiving;
         if (current == null) {
@@ -95,9 +91,7 @@ final class SnapshotReceiver {
         return receiving == null;
     }
 
-    /**
- * Discards a transfer whose sender has gone silent.
- */
+    /** Discards a transfer whose sender has gone silent. */
     void tick() {
         var current = receiving;
         if (current != null

@@ -15,9 +15,7 @@ import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.RaftMessage.SnapshotResponse;
 import turtlelab.node.consensus.raft.RaftInput;
 
-/**
- * The snapshot transfers in progress: at most one to each follower, and at most one incoming.
- */
+/** The snapshot transfers in progress: at most one to each follower, and at most one incoming. */
 final class SnapshotTransfers {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotTransfers.class);
 
@@ -39,9 +37,7 @@ final class SnapshotTransfers {
         this.backoff = new RetryBackoff(config.raft().electionTicks());
     }
 
-    /**
- * Requests a snapshot for a follower, unless one is already in progress.
- */
+    /** Requests a snapshot for a follower, unless one is already in progress. */
     void wanted(MemberId to, long transfer) {
         boolean inProgress =
                 captures.containsKey(to)
@@ -54,8 +50,8 @@ final class SnapshotTransfers {
     }
 
     /**
- * Sets the term in which this node is leader, or 0; a change cancels all outgoing transfers.
- */
+     * Sets the term in which this node is leader, or 0; a change cancels all outgoing transfers.
+     */
     void setLeaderTerm(long newTerm) {
         if (newTerm != term) {
             term = newTerm;
@@ -63,7 +59,9 @@ final class SnapshotTransfers {
             backingOff.clear();
             backoff.forgetAll();
             for (var sending : outgoing.values()) {
-                LOG.info("the snapshot for {} is cancelled: this member is no longer the leader", sending.to());
+                LOG.info(
+                        "the snapshot for {} is cancelled: this member is no longer the leader",
+                        sending.to());
                 sending.close();
             }
             outgoing.clear();
@@ -215,8 +213,9 @@ final class SnapshotTransfers {
     }
 
     /**
- * An exponential backoff for a member that rejected a snapshot, perhaps because its disk is full: resending everything at once would not help.
- */
+     * An exponential backoff for a member that rejected a snapshot, perhaps because its disk is
+     * full: resending everything at once would not help.
+     */
     static final class RetryBackoff {
         private static final int MAX_ELECTIONS = 16;
 
@@ -241,8 +240,7 @@ final class SnapshotTransfers {
 
         void refused(MemberId member) {
             var before = pauses.get(member);
-            int elections =
-                    before == null ? 1 : Math.min(2 * before.elections(), MAX_ELECTIONS);
+            int elections = before == null ? 1 : Math.min(2 * before.elections(), MAX_ELECTIONS);
             pauses.put(member, new Pause(elections, now + (long) elections * electionTicks));
         }
 

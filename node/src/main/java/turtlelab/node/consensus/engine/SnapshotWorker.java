@@ -10,9 +10,7 @@ import turtlelab.node.consensus.RaftSnapshotReader;
 import turtlelab.node.consensus.RaftSnapshotWriter;
 import turtlelab.node.consensus.StateMachine;
 
-/**
- * The snapshot thread's logic: reads and writes chunks, and closes finished transfers.
- */
+/** The snapshot thread's logic: reads and writes chunks, and closes finished transfers. */
 public final class SnapshotWorker {
     private final StateMachine machine;
     private final int chunkBytes;
@@ -22,24 +20,20 @@ public final class SnapshotWorker {
         this.chunkBytes = chunkBytes;
     }
 
-    /**
- * A task for the snapshot thread.
- */
+    /** A task for the snapshot thread. */
     public sealed interface Task {
         long transfer();
 
         /**
- * 
- * @param bytes the maximum size of the chunk
- */
+         * @param bytes the maximum size of the chunk
+         */
         record Read(long transfer, RaftSnapshotReader reader, int bytes) implements Task {}
 
         record Open(long transfer, RaftSnapshotMeta metadata) implements Task {}
 
         /**
- * 
- * @param size of the snapshot after this chunk
- */
+         * @param size of the snapshot after this chunk
+         */
         record Write(long transfer, RaftSnapshotWriter writer, Bytes data, long size, boolean last)
                 implements Task {}
 
@@ -58,9 +52,7 @@ public final class SnapshotWorker {
         }
     }
 
-    /**
- * The root cause's message, without those of the wrapping exceptions.
- */
+    /** The root cause's message, without those of the wrapping exceptions. */
     static String reason(IOException failure) {
         Throwable root = failure;
         while (root.getCause() != null) {
@@ -79,7 +71,8 @@ public final class SnapshotWorker {
                 if (write.last()) {
                     write.writer().seal();
                 }
-                done.accept(new EngineEvent.ChunkWritten(write.transfer(), write.size(), write.last()));
+                done.accept(
+                        new EngineEvent.ChunkWritten(write.transfer(), write.size(), write.last()));
             }
             case Task.CloseReader(_, var reader) -> reader.close();
             case Task.CloseWriter(_, var writer) -> writer.close();

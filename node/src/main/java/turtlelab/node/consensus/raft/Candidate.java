@@ -8,10 +8,11 @@ import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.RaftRefusal;
 import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.consensus.raft.RoleHandler.Transitions;
-import turtlelab.node.consensus.raft.tally.Quorum;
+import turtlelab.node.consensus.raft.tracker.Quorum;
 
 /**
- * The candidate role: a pre-vote (thesis 9.6), then the election (3.4). Vote requests are sent, and this node's own vote counts, only once that vote is on disk.
+ * The candidate role: a pre-vote (thesis 9.6), then the election (3.4). Vote requests are sent, and
+ * this node's own vote counts, only once that vote is on disk.
  */
 final class Candidate implements RoleHandler {
     private final RaftState state;
@@ -24,9 +25,7 @@ final class Candidate implements RoleHandler {
     private boolean begun;
     private Rank rank = Rank.ALONE;
 
-    /**
- * This node's rank among the known candidates of this term.
- */
+    /** This node's rank among the known candidates of this term. */
     private enum Rank {
         ALONE,
         FIRST,
@@ -41,9 +40,8 @@ final class Candidate implements RoleHandler {
     }
 
     /**
- * 
- * @param before the previous role: a candidate's late votes still count within the same term
- */
+     * @param before the previous role: a candidate's late votes still count within the same term
+     */
     static Candidate forPreVote(RaftState state, Transitions transitions, RoleHandler before) {
         var preCandidate = new Candidate(state, transitions, true, false);
         if (before instanceof Candidate candidate) {
@@ -56,9 +54,7 @@ final class Candidate implements RoleHandler {
         return new Candidate(state, transitions, false, transfer);
     }
 
-    /**
- * Sends the vote requests. A single voter wins as soon as its own vote counts.
- */
+    /** Sends the vote requests. A single voter wins as soon as its own vote counts. */
     void begin() {
         for (var voter : state.voters()) {
             if (!voter.equals(state.self())) {
@@ -104,8 +100,9 @@ final class Candidate implements RoleHandler {
     }
 
     /**
- * Handles a rival in this term, which may split the vote. The candidate with the best log, then the lowest ID, retries soon. The others wait, to avoid another split.
- */
+     * Handles a rival in this term, which may split the vote. The candidate with the best log, then
+     * the lowest ID, retries soon. The others wait, to avoid another split.
+     */
     void rivalledBy(RaftMessage.VoteRequest rival) {
         if (pre || rank == Rank.BEHIND) {
             return;

@@ -8,7 +8,8 @@ import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.consensus.raft.RoleHandler.Transitions;
 
 /**
- * The follower role: replicates the leader's log, forwards proposals and reads, and campaigns after an election timeout.
+ * The follower role: replicates the leader's log, forwards proposals and reads, and campaigns after
+ * an election timeout.
  */
 final class Follower implements RoleHandler {
     private final RaftState state;
@@ -24,9 +25,7 @@ final class Follower implements RoleHandler {
         this.reads = new ForwardedReads(state);
     }
 
-    /**
- * Called when the term or the leader changes.
- */
+    /** Called when the term or the leader changes. */
     void leaderChanged(boolean newTerm) {
         if (newTerm) {
             ackIndex = -1;
@@ -95,7 +94,11 @@ final class Follower implements RoleHandler {
         } else {
             state.out.send(
                     new RaftMessage.ForwardedCommands(
-                            state.self(), leader, state.term(), proposal.id(), proposal.commands()));
+                            state.self(),
+                            leader,
+                            state.term(),
+                            proposal.id(),
+                            proposal.commands()));
         }
     }
 
@@ -137,9 +140,7 @@ final class Follower implements RoleHandler {
         ackIndex = Math.max(ackIndex, index);
     }
 
-    /**
- * A broken connection to the leader shortens the election timeout until its next message.
- */
+    /** A broken connection to the leader shortens the election timeout until its next message. */
     @Override
     public void unreachable(MemberId peer) {
         if (peer.equals(state.leader())) {
@@ -189,9 +190,7 @@ final class Follower implements RoleHandler {
         state.commitTo(Math.min(fresh.commit(), fresh.lastIndex()));
     }
 
-    /**
- * Skips the entries of a stale append that are committed here, since every leader has them.
- */
+    /** Skips the entries of a stale append that are committed here, since every leader has them. */
     private RaftMessage.AppendEntries skipCommitted(RaftMessage.AppendEntries append) {
         long commit = state.commit();
         if (append.previous().index() >= commit) {

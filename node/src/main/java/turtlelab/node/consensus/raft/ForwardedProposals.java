@@ -5,10 +5,11 @@ import java.util.function.Supplier;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.RaftMessage.ForwardRefused;
 import turtlelab.node.consensus.RaftRefusal;
-import turtlelab.node.consensus.raft.tally.SeenRequests;
+import turtlelab.node.consensus.raft.tracker.SeenRequests;
 
 /**
- * A handler for proposals forwarded by followers. It ignores duplicates, and rejects a proposal only if this node certainly never accepted it. That is unknown for terms from before a restart.
+ * A handler for proposals forwarded by followers. It ignores duplicates, and rejects a proposal
+ * only if this node certainly never accepted it. That is unknown for terms from before a restart.
  */
 final class ForwardedProposals {
     private final RaftState state;
@@ -24,9 +25,9 @@ final class ForwardedProposals {
     record Request(MemberId from, long term, long id) {}
 
     /**
- * 
- * @param attempt appends the proposal or returns the rejection; called only on the leader of the request's term
- */
+     * @param attempt appends the proposal or returns the rejection; called only on the leader of
+     *     the request's term
+     */
     void received(Request request, boolean isLeader, Supplier<Optional<RaftRefusal>> attempt) {
         if (!seen.first(request.from(), request.id())) {
             return;

@@ -5,9 +5,7 @@ import java.util.List;
 import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.RaftRefusal;
 
-/**
- * A follower's pending ReadIndex requests. Waiting reads share the next request to the leader.
- */
+/** A follower's pending ReadIndex requests. Waiting reads share the next request to the leader. */
 final class ForwardedReads {
     private final RaftState state;
     private final List<Long> waiting = new ArrayList<>();
@@ -56,9 +54,7 @@ final class ForwardedReads {
         }
     }
 
-    /**
- * Called when the leader changes or is lost.
- */
+    /** Called when the leader changes or is lost. */
     void leaderChanged() {
         if (state.leader().isNone()) {
             inFlight.addAll(waiting);
@@ -72,6 +68,8 @@ final class ForwardedReads {
 
     private void send() {
         ticksWaited = 0;
-        state.out.send(new RaftMessage.ReadIndexRequest(state.self(), state.leader(), state.term(), request));
+        state.out.send(
+                new RaftMessage.ReadIndexRequest(
+                        state.self(), state.leader(), state.term(), request));
     }
 }

@@ -6,15 +6,15 @@ import java.util.Map;
 import java.util.Optional;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.MembershipChange;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.RaftRefusal;
 import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.consensus.raft.RoleHandler.Transitions;
-import turtlelab.node.consensus.raft.tally.Progress;
-import turtlelab.node.consensus.raft.tally.ReadQueue;
+import turtlelab.node.consensus.raft.tracker.Progress;
+import turtlelab.node.consensus.raft.tracker.ReadQueue;
 import turtlelab.node.consensus.wire.ChangeCodec;
 
 /**
@@ -45,8 +45,8 @@ final class Leader implements RoleHandler {
     }
 
     /**
- * Accounts for inherited uncommitted entries and appends a no-op in its term (thesis 3.6.2).
- */
+     * Accounts for inherited uncommitted entries and appends a no-op in its term (thesis 3.6.2).
+     */
     void begin() {
         pendingChange = state.log.lastIndex();
         for (long index = state.commit() + 1; index <= state.log.lastIndex(); index++) {
@@ -124,7 +124,8 @@ final class Leader implements RoleHandler {
 
     @Override
     public void proposed(RaftInput.Proposed proposal) {
-        propose(proposal.commands()).ifPresent(refusal -> state.out.refused(proposal.id(), refusal));
+        propose(proposal.commands())
+                .ifPresent(refusal -> state.out.refused(proposal.id(), refusal));
     }
 
     @Override
@@ -138,9 +139,7 @@ final class Leader implements RoleHandler {
         queueRead(state.self(), id);
     }
 
-    /**
- * Appends commands, or returns why they are rejected.
- */
+    /** Appends commands, or returns why they are rejected. */
     Optional<RaftRefusal> propose(List<Bytes> commands) {
         if (transfer.pending()) {
             return Optional.of(RaftRefusal.NO_LEADER);
@@ -156,9 +155,7 @@ final class Leader implements RoleHandler {
         return Optional.empty();
     }
 
-    /**
- * Appends a membership change, or returns why it is rejected.
- */
+    /** Appends a membership change, or returns why it is rejected. */
     Optional<RaftRefusal> change(MembershipChange change, Bytes context) {
         if (transfer.pending()) {
             return Optional.of(RaftRefusal.NO_LEADER);
@@ -171,9 +168,7 @@ final class Leader implements RoleHandler {
         return Optional.empty();
     }
 
-    /**
- * Starts a leadership transfer, or returns why it is rejected.
- */
+    /** Starts a leadership transfer, or returns why it is rejected. */
     Optional<RaftRefusal> transfer(long id, MemberId to) {
         var progress = replication.of(to);
         if (transfer.pending()) {
@@ -215,9 +210,7 @@ final class Leader implements RoleHandler {
         }
     }
 
-    /**
- * Resumes probing a follower after a snapshot transfer has succeeded or failed.
- */
+    /** Resumes probing a follower after a snapshot transfer has succeeded or failed. */
     void snapshotSent(RaftInput.SnapshotSent sent) {
         var progress = replication.of(sent.to());
         if (progress != null && progress.state() == Progress.State.SNAPSHOT) {
@@ -230,7 +223,8 @@ final class Leader implements RoleHandler {
 
     @Override
     public void flush() {
-        if (reads.roundWanted() && state.rules.mayRead(state.log.term(state.commit()), state.term())) {
+        if (reads.roundWanted()
+                && state.rules.mayRead(state.log.term(state.commit()), state.term())) {
             reads.open(replication.broadcastHeartbeat(), state.commit());
         }
         confirmReads();

@@ -3,9 +3,7 @@ package turtlelab.node.consensus.raft;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.RaftRefusal;
 
-/**
- * A leadership transfer requested on this node. It outlives this node's leadership.
- */
+/** A leadership transfer requested on this node. It outlives this node's leadership. */
 final class LeadershipTransfer {
     private final ReadyBuilder out;
     private MemberId to = MemberId.NONE;

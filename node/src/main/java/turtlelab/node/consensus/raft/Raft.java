@@ -7,16 +7,21 @@ import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.RaftRefusal;
-import turtlelab.node.consensus.StateMachine.RoleChange;
 import turtlelab.node.consensus.RaftStatus;
+import turtlelab.node.consensus.StateMachine.RoleChange;
 import turtlelab.node.consensus.raft.RoleHandler.Transitions;
 import turtlelab.node.consensus.raft.log.LeaderConflict;
 import turtlelab.node.consensus.raft.log.LogWindow;
-import turtlelab.node.consensus.raft.tally.RaftDebugView;
-import turtlelab.node.consensus.raft.tally.Progress;
+import turtlelab.node.consensus.raft.tracker.Progress;
+import turtlelab.node.consensus.raft.tracker.RaftDebugView;
 
 /**
- * A pure Raft state machine: {@link #step} takes an input and {@link #ready} returns the resulting work. It is deterministic, with no clock, thread, disk, network or randomness of its own. Stepping several inputs before taking a ready batches their work. Used by one thread. <p>The roles are {@link Follower}, {@link Candidate} and {@link Leader}. They share {@link RaftState}; the safety rules are in {@link RaftRules}.
+ * A pure Raft state machine: {@link #step} takes an input and {@link #ready} returns the resulting
+ * work. It is deterministic, with no clock, thread, disk, network or randomness of its own.
+ * Stepping several inputs before taking a ready batches their work. Used by one thread.
+ *
+ * <p>The roles are {@link Follower}, {@link Candidate} and {@link Leader}. They share {@link
+ * RaftState}; the safety rules are in {@link RaftRules}.
  */
 public final class Raft {
     private final RaftState state;
@@ -30,7 +35,8 @@ public final class Raft {
     /** A term whose leader is ignored because of a {@link LeaderConflict}. */
     private long rejectedTerm = -1;
 
-    public Raft(RaftConfig config, RaftRules rules, RandomGenerator random, RaftInitialState start) {
+    public Raft(
+            RaftConfig config, RaftRules rules, RandomGenerator random, RaftInitialState start) {
         state = new RaftState(config, rules, random, start);
         voteHandler = new VoteHandler(state);
         forwardedProposals = new ForwardedProposals(state);
@@ -40,9 +46,7 @@ public final class Raft {
         shortenFirstTimeout();
     }
 
-    /**
- * Applies an input to the in-memory state, without other side effects.
- */
+    /** Applies an input to the in-memory state, without other side effects. */
     public void step(RaftInput input) {
         switch (input) {
             case RaftInput.Tick _ -> {
@@ -80,9 +84,7 @@ public final class Raft {
         }
     }
 
-    /**
- * Returns the pending work; each item is returned only once.
- */
+    /** Returns the pending work; each item is returned only once. */
     public Ready ready() {
         role.flush();
         var disk = state.unstable.take(state.log, state.hardState());
@@ -94,9 +96,7 @@ public final class Raft {
         return state.out.take(disk, committed, change);
     }
 
-    /**
- * Ticks until the first one that may do more than advance a counter; 1 is the next tick.
- */
+    /** Ticks until the first one that may do more than advance a counter; 1 is the next tick. */
     public int ticksUntilDue() {
         return isLeader() && leadershipTransfer.pending() ? 1 : role.ticksUntilDue();
     }
@@ -122,9 +122,7 @@ public final class Raft {
                 Map.copyOf(progress));
     }
 
-    /**
- * Returns a read-only view of the state with at most this many log entries.
- */
+    /** Returns a read-only view of the state with at most this many log entries. */
     public RaftDebugView debugView(int entries) {
         long last = state.log.lastIndex();
         long first = Math.max(state.log.start().index(), last - entries) + 1;
@@ -136,7 +134,8 @@ public final class Raft {
         int election = state.config.electionTicks();
         int timeout = state.timer.timeout();
         return role instanceof Leader leader
-                ? new RaftDebugView.Timer(leader.ticksUntilDue(), state.config.heartbeatTicks(), election)
+                ? new RaftDebugView.Timer(
+                        leader.ticksUntilDue(), state.config.heartbeatTicks(), election)
                 : new RaftDebugView.Timer(timeout - state.timer.elapsed(), timeout, election);
     }
 
@@ -145,9 +144,7 @@ public final class Raft {
         return state.log;
     }
 
-    /**
- * The current hard state, which is saved again on graceful shutdown.
- */
+    /** The current hard state, which is saved again on graceful shutdown. */
     public HardState hardState() {
         return state.hardState();
     }
@@ -203,14 +200,16 @@ public final class Raft {
             case RaftMessage.ForwardedCommands forwarded -> {
                 observeTerm(forwarded);
                 forwardedProposals.received(
-                        new ForwardedProposals.Request(forwarded.from(), forwarded.term(), forwarded.id()),
+                        new ForwardedProposals.Request(
+                                forwarded.from(), forwarded.term(), forwarded.id()),
                         isLeader(),
                         () -> asLeader().propose(forwarded.commands()));
             }
             case RaftMessage.ForwardedChange forwarded -> {
                 observeTerm(forwarded);
                 forwardedProposals.received(
-                        new ForwardedProposals.Request(forwarded.from(), forwarded.term(), forwarded.id()),
+                        new ForwardedProposals.Request(
+                                forwarded.from(), forwarded.term(), forwarded.id()),
                         isLeader(),
                         () -> asLeader().change(forwarded.change(), forwarded.context()));
             }
@@ -245,9 +244,7 @@ public final class Raft {
         return conflict.isEmpty();
     }
 
-    /**
- * Whether to notify the sender of its removal. A leader may finish its own removal.
- */
+    /** Whether to notify the sender of its removal. A leader may finish its own removal. */
     private boolean fromRemoved(RaftMessage message) {
         return state.membership().removed().contains(message.from())
                 && !(isLeaderMessage(message) && message.term() >= state.term())
@@ -255,25 +252,27 @@ public final class Raft {
     }
 
     /**
- * Whether to ignore a vote request while the leader is active (thesis 4.2.3), or a rejected leader.
- */
+     * Whether to ignore a vote request while the leader is active (thesis 4.2.3), or a rejected
+     * leader.
+     */
     private boolean ignored(RaftMessage message) {
         return switch (message) {
             case RaftMessage.PreVoteRequest request ->
                     request.term() > state.term() && voteHandler.sticksToLeader();
             case RaftMessage.VoteRequest request ->
-                    request.term() > state.term() && !request.transfer() && voteHandler.sticksToLeader();
+                    request.term() > state.term()
+                            && !request.transfer()
+                            && voteHandler.sticksToLeader();
             default -> isLeaderMessage(message) && message.term() == rejectedTerm;
         };
     }
 
-    /**
- * Steps down for a higher term, unless that is only the prospective term of a pre-vote.
- */
+    /** Steps down for a higher term, unless that is only the prospective term of a pre-vote. */
     private void observeTerm(RaftMessage message) {
         boolean hypothetical =
                 message instanceof RaftMessage.PreVoteRequest
-                        || (message instanceof RaftMessage.PreVoteResponse response && response.granted());
+                        || (message instanceof RaftMessage.PreVoteResponse response
+                                && response.granted());
         if (message.term() > state.term() && !hypothetical) {
             transitions.becomeFollower(
                     message.term(), isLeaderMessage(message) ? message.from() : MemberId.NONE);
@@ -299,15 +298,16 @@ public final class Raft {
         }
     }
 
-    /**
- * Sends the current term to a stale leader or pre-candidate (rule 6).
- */
+    /** Sends the current term to a stale leader or pre-candidate (rule 6). */
     private void respondToStale(RaftMessage message) {
         if (isLeaderMessage(message)) {
-            state.out.send(new RaftMessage.HeartbeatResponse(state.self(), message.from(), state.term(), 0));
+            state.out.send(
+                    new RaftMessage.HeartbeatResponse(
+                            state.self(), message.from(), state.term(), 0));
         } else if (message instanceof RaftMessage.PreVoteRequest request) {
             state.out.send(
-                    new RaftMessage.PreVoteResponse(state.self(), request.from(), state.term(), false));
+                    new RaftMessage.PreVoteResponse(
+                            state.self(), request.from(), state.term(), false));
         }
     }
 
@@ -318,9 +318,7 @@ public final class Raft {
                 || message instanceof RaftMessage.SnapshotChunk;
     }
 
-    /**
- * Shortens the first timeout, as no leader is known yet. A single voter does not wait.
- */
+    /** Shortens the first timeout, as no leader is known yet. A single voter does not wait. */
     private void shortenFirstTimeout() {
         state.timer.shorten();
         role.applied();

@@ -3,7 +3,9 @@ package turtlelab.node.consensus.raft;
 import turtlelab.node.base.MemberId;
 
 /**
- * The Raft settings of a node. A tick is a tenth of the heartbeat interval, so that random timeouts are finely spread.
+ * The Raft settings of a node. A tick is a tenth of the heartbeat interval, so that random timeouts
+ * are finely spread.
+ *
  * @param electionTicks the minimum election timeout; each timeout is random, up to twice this
  * @param preVote whether to run a pre-vote before incrementing the term (thesis 9.6)
  * @param checkQuorum whether a leader steps down after an election timeout without a quorum

@@ -8,9 +8,7 @@ import turtlelab.node.consensus.MembershipChange;
 import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.RaftSnapshotMeta;
 
-/**
- * An input event of {@link Raft}. Requests carry an ID that their results refer to.
- */
+/** An input event of {@link Raft}. Requests carry an ID that their results refer to. */
 public sealed interface RaftInput {
     RaftInput TICK = new Tick();
 
@@ -34,9 +32,7 @@ public sealed interface RaftInput {
     /** Entries up to the index are applied; the membership is the one in force after them. */
     record Applied(long upTo, Membership membership) implements RaftInput {}
 
-    /**
- * A leader's snapshot has been durably installed.
- */
+    /** A leader's snapshot has been durably installed. */
     record SnapshotInstalled(RaftSnapshotMeta metadata) implements RaftInput {}
 
     /**
@@ -46,8 +42,6 @@ public sealed interface RaftInput {
      */
     record SnapshotSent(MemberId to, long index) implements RaftInput {}
 
-    /**
- * The transport lost its connection to a member. Only a hint: safety does not depend on it.
- */
+    /** The transport lost its connection to a member. Only a hint: safety does not depend on it. */
     record PeerUnreachable(MemberId peer) implements RaftInput {}
 }

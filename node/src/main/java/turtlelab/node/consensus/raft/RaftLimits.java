@@ -3,8 +3,8 @@ package turtlelab.node.consensus.raft;
 import turtlelab.node.base.HeapLimit;
 
 /**
- * Bounds of the core's memory and traffic. Byte limits scale with the heap; up to 512 MB
- * these are its parts, and with more they stay as they are:
+ * Bounds of the core's memory and traffic. Byte limits scale with the heap; up to 512 MB these are
+ * its parts, and with more they stay as they are:
  *
  * <pre>
  *  1/8   entries that are not committed; a leader's bound is also what followers have to hold
@@ -37,22 +37,25 @@ public record RaftLimits(
 
     public static final RaftLimits DEFAULTS =
             new RaftLimits(
-                    MIB, 256, heapShare(32, 8), heapShare(8, 32), 20_000, 200_000, heapShare(16, 24), 100_000);
+                    MIB,
+                    256,
+                    heapShare(32, 8),
+                    heapShare(8, 32),
+                    20_000,
+                    200_000,
+                    heapShare(16, 24),
+                    100_000);
 
     private static int heapShare(int divisor, int maxMebibytes) {
         return (int) HeapLimit.part(divisor, (long) maxMebibytes * MIB);
     }
 
-    /**
- * The log window size above which a follower accepts no entries until it has applied some.
- */
+    /** The log window size above which a follower accepts no entries until it has applied some. */
     long heldBytes() {
         return retainedBytes + 2L * uncommittedBytes;
     }
 
-    /**
- * Returns these limits with a different number of retained entries, for snapshot tests.
- */
+    /** Returns these limits with a different number of retained entries, for snapshot tests. */
     public RaftLimits retaining(int entries) {
         return new RaftLimits(
                 appendBytes,

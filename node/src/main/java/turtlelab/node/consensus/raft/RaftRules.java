@@ -1,25 +1,28 @@
 package turtlelab.node.consensus.raft;
 
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.LogPosition;
 import turtlelab.node.consensus.Membership;
+import turtlelab.node.consensus.Peer;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.RaftMessage.AppendEntries;
-import turtlelab.node.consensus.Peer;
 import turtlelab.node.consensus.RaftSnapshotMeta;
 import turtlelab.node.consensus.raft.log.LogWindow;
 
 /**
- * The safety rules of Raft, one per method, so that they are in one place and the simulator's mutation tests can override each one. Production always uses {@link #STRICT}. Section numbers refer to Ongaro's thesis.
+ * The safety rules of Raft, one per method, so that they are in one place and the simulator's
+ * mutation tests can override each one. Production always uses {@link #STRICT}. Section numbers
+ * refer to Ongaro's thesis.
  */
 public class RaftRules {
     public static final RaftRules STRICT = new RaftRules();
 
     /**
- * Whether a message must wait until state is on disk (3.8). Every message implies that its sender has durably reached its term.
- */
+     * Whether a message must wait until state is on disk (3.8). Every message implies that its
+     * sender has durably reached its term.
+     */
     public boolean needsPersist(RaftMessage message, boolean termOnDisk) {
         return !termOnDisk
                 || message instanceof RaftMessage.VoteRequest
@@ -32,9 +35,7 @@ public class RaftRules {
         return onDisk;
     }
 
-    /**
- * The part of the hard state that is persisted: all of it.
- */
+    /** The part of the hard state that is persisted: all of it. */
     public HardState toPersist(HardState state) {
         return state;
     }
@@ -49,16 +50,12 @@ public class RaftRules {
         return entryTerm == currentTerm;
     }
 
-    /**
- * No ReadIndex is served before an entry of the leader's own term is committed (6.4).
- */
+    /** No ReadIndex is served before an entry of the leader's own term is committed (6.4). */
     public boolean mayRead(long commitTerm, long currentTerm) {
         return commitTerm == currentTerm;
     }
 
-    /**
- * A ReadIndex needs a quorum to acknowledge a heartbeat sent after the request (6.4).
- */
+    /** A ReadIndex needs a quorum to acknowledge a heartbeat sent after the request (6.4). */
     public boolean readConfirmed(boolean quorumAcked) {
         return quorumAcked;
     }
@@ -75,36 +72,28 @@ public class RaftRules {
     }
 
     /**
- * A node that heard from a leader within the minimum election timeout does not vote (4.2.3).
- */
+     * A node that heard from a leader within the minimum election timeout does not vote (4.2.3).
+     */
     public boolean sticksToLeader(boolean leaderKnown, int ticksSinceHeard, int electionTicks) {
         return leaderKnown && ticksSinceHeard < electionTicks;
     }
 
-    /**
- * A leader without an active quorum steps down (6.2).
- */
+    /** A leader without an active quorum steps down (6.2). */
     public boolean mayStayLeader(boolean quorumActive) {
         return quorumActive;
     }
 
-    /**
- * Every election starts a new term, also in a leadership transfer (3.10).
- */
+    /** Every election starts a new term, also in a leadership transfer (3.10). */
     public long campaignTerm(long currentTerm, boolean transfer) {
         return currentTerm + 1;
     }
 
-    /**
- * Entries are accepted only after a matching entry (3.5).
- */
+    /** Entries are accepted only after a matching entry (3.5). */
     public boolean previousMatches(LogWindow log, LogPosition previous) {
         return log.matches(previous);
     }
 
-    /**
- * The index of the append's first missing or conflicting entry; 0 if there is none (3.5).
- */
+    /** The index of the append's first missing or conflicting entry; 0 if there is none (3.5). */
     public long firstNew(LogWindow log, AppendEntries append) {
         for (var entry : append.entries()) {
             if (!log.matches(entry.position())) {
@@ -122,9 +111,7 @@ public class RaftRules {
         }
     }
 
-    /**
- * A heartbeat's commit index never exceeds the follower's match index (3.5).
- */
+    /** A heartbeat's commit index never exceeds the follower's match index (3.5). */
     public long heartbeatCommit(long commit, long match) {
         return Math.min(commit, match);
     }
@@ -135,9 +122,12 @@ public class RaftRules {
     }
 
     /**
- * The commit index at startup. All membership changes in the log but the last are committed, because a leader appends one only after applying the previous one (4.1). The commit index written after them may have been lost in a power loss.
- * @param written the commit index on disk
- */
+     * The commit index at startup. All membership changes in the log but the last are committed,
+     * because a leader appends one only after applying the previous one (4.1). The commit index
+     * written after them may have been lost in a power loss.
+     *
+     * @param written the commit index on disk
+     */
     public long committedAtStart(LogWindow log, long written) {
         boolean later = false;
         for (long index = log.lastIndex(); index > written; index--) {
@@ -150,16 +140,12 @@ public class RaftRules {
         return written;
     }
 
-    /**
- * A membership change takes effect when it is applied, not when it is appended.
- */
+    /** A membership change takes effect when it is applied, not when it is appended. */
     public Membership onAppend(Membership current, RaftEntry change) {
         return current;
     }
 
-    /**
- * A snapshot at or below the commit index is rejected.
- */
+    /** A snapshot at or below the commit index is rejected. */
     public boolean wantsSnapshot(RaftSnapshotMeta snapshot, long commit) {
         return snapshot.index() > commit;
     }

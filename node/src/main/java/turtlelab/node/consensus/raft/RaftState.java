@@ -4,19 +4,17 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import turtlelab.node.base.DataLossException;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.Membership;
 import turtlelab.node.consensus.Peer;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.RaftSnapshotMeta;
 import turtlelab.node.consensus.raft.log.LogWindow;
 import turtlelab.node.consensus.raft.log.UnstableLog;
-import turtlelab.node.consensus.raft.tally.ElectionTimer;
+import turtlelab.node.consensus.raft.tracker.ElectionTimer;
 
-/**
- * The state shared by all Raft roles: term, vote, log, commit and applied index, membership.
- */
+/** The state shared by all Raft roles: term, vote, log, commit and applied index, membership. */
 final class RaftState {
     final RaftConfig config;
     final RaftRules rules;
@@ -91,23 +89,17 @@ final class RaftState {
         return rules.toPersist(new HardState(term, vote, commit));
     }
 
-    /**
- * Whether the current term is durable.
- */
+    /** Whether the current term is durable. */
     boolean termIsOnDisk() {
         return unstable.onDisk().term() == term;
     }
 
-    /**
- * Whether the current vote is durable.
- */
+    /** Whether the current vote is durable. */
     boolean voteIsOnDisk() {
         return termIsOnDisk() && unstable.onDisk().vote().equals(hardState().vote());
     }
 
-    /**
- * Returns a request ID that is unique for this member, also across restarts.
- */
+    /** Returns a request ID that is unique for this member, also across restarts. */
     long nextRequest() {
         return ++lastRequest;
     }
@@ -160,9 +152,7 @@ final class RaftState {
         setMembership(now);
     }
 
-    /**
- * Advances to an installed snapshot. The log is kept if it matches the snapshot's position.
- */
+    /** Advances to an installed snapshot. The log is kept if it matches the snapshot's position. */
     void installed(RaftSnapshotMeta snapshot) {
         if (snapshot.index() > applied) {
             applied = snapshot.index();
@@ -178,9 +168,7 @@ final class RaftState {
         }
     }
 
-    /**
- * Returns the next committed, locally durable entries to apply.
- */
+    /** Returns the next committed, locally durable entries to apply. */
     List<RaftEntry> takeCommitted() {
         long limit = applied + config.limits().unappliedEntries();
         long to = Math.min(Math.min(commit, unstable.persisted()), limit);
@@ -193,15 +181,14 @@ final class RaftState {
     }
 
     /**
- * Whether the log window is full until more entries are applied. New entries are then dropped, and the leader resends them.
- */
+     * Whether the log window is full until more entries are applied. New entries are then dropped,
+     * and the leader resends them.
+     */
     boolean isFull() {
         return applied < commit && log.bytes() > config.limits().heldBytes();
     }
 
-    /**
- * Drops applied entries beyond {@code times} the amount retained for slow followers.
- */
+    /** Drops applied entries beyond {@code times} the amount retained for slow followers. */
     void trim(int times) {
         var limits = config.limits();
         long upTo = Math.min(applied, log.lastIndex()) - (long) times * limits.retainedEntries();

@@ -11,9 +11,7 @@ import turtlelab.node.consensus.RaftRefusal;
 import turtlelab.node.consensus.StateMachine.RoleChange;
 import turtlelab.node.consensus.raft.log.DiskTask;
 
-/**
- * A collector for the contents of the next {@link Ready}.
- */
+/** A collector for the contents of the next {@link Ready}. */
 final class ReadyBuilder {
     private final RaftRules rules;
     private final BooleanSupplier termOnDisk;
@@ -33,7 +31,8 @@ final class ReadyBuilder {
     }
 
     void send(RaftMessage message) {
-        (rules.needsPersist(message, termOnDisk.getAsBoolean()) ? afterPersist : immediate).add(message);
+        (rules.needsPersist(message, termOnDisk.getAsBoolean()) ? afterPersist : immediate)
+                .add(message);
     }
 
     void snapshotTraffic(RaftMessage message) {
@@ -64,9 +63,7 @@ final class ReadyBuilder {
         removed = true;
     }
 
-    /**
- * Returns everything collected, and resets this builder.
- */
+    /** Returns everything collected, and resets this builder. */
     Ready take(List<DiskTask> disk, List<RaftEntry> committed, @Nullable RoleChange roleChange) {
         var ready =
                 new Ready(

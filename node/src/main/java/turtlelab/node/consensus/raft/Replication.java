@@ -6,15 +6,13 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.LogPosition;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.RaftMessage;
-import turtlelab.node.consensus.raft.tally.Progress;
-import turtlelab.node.consensus.raft.tally.Quorum;
+import turtlelab.node.consensus.raft.tracker.Progress;
+import turtlelab.node.consensus.raft.tracker.Quorum;
 
-/**
- * The leader's replicator, which tracks each peer's progress and decides what to send next.
- */
+/** The leader's replicator, which tracks each peer's progress and decides what to send next. */
 final class Replication {
     private final RaftState state;
     private final Map<MemberId, Progress> peers = new TreeMap<>();
@@ -33,9 +31,7 @@ final class Replication {
         return peers.get(peer);
     }
 
-    /**
- * Matches the tracked peers to the membership. A newly added member starts as active.
- */
+    /** Matches the tracked peers to the membership. A newly added member starts as active. */
     void syncMembers(boolean active) {
         var members = state.membership().members().keySet();
         peers.keySet().retainAll(members);
@@ -49,7 +45,10 @@ final class Replication {
     private Progress newProgress(boolean active) {
         var limits = state.config.limits();
         return new Progress(
-                state.log.lastIndex() + 1, active, limits.inFlightAppends(), limits.inFlightBytes());
+                state.log.lastIndex() + 1,
+                active,
+                limits.inFlightAppends(),
+                limits.inFlightBytes());
     }
 
     /** The highest index that a majority of voters has on disk. */
@@ -67,9 +66,7 @@ final class Replication {
         return majority(Progress::active);
     }
 
-    /**
- * Whether a quorum acknowledged this heartbeat round or a later one.
- */
+    /** Whether a quorum acknowledged this heartbeat round or a later one. */
     boolean quorumAcked(long since) {
         return majority(progress -> progress.lastRound() >= since);
     }
@@ -81,9 +78,7 @@ final class Replication {
         return round;
     }
 
-    /**
- * Called every heartbeat interval; retries appends that may have been lost.
- */
+    /** Called every heartbeat interval; retries appends that may have been lost. */
     void tick() {
         for (var peer : peers.entrySet()) {
             var progress = peer.getValue();
@@ -154,9 +149,7 @@ final class Replication {
         return true;
     }
 
-    /**
- * An inactive member gets one entry at a time, since the append will probably be lost.
- */
+    /** An inactive member gets one entry at a time, since the append will probably be lost. */
     private List<RaftEntry> entriesFrom(Progress progress) {
         int bytes = progress.active() ? state.config.limits().appendBytes() : 0;
         return state.log.slice(progress.next(), state.log.lastIndex(), bytes);
@@ -171,8 +164,9 @@ final class Replication {
     }
 
     /**
- * Sends an empty append to learn the member's progress, since all in-flight appends may be lost. If the log was truncated past that point, probes again, which leads to a snapshot.
- */
+     * Sends an empty append to learn the member's progress, since all in-flight appends may be
+     * lost. If the log was truncated past that point, probes again, which leads to a snapshot.
+     */
     private void retry(MemberId peer, Progress progress) {
         long previous = progress.next() - 1;
         if (state.log.term(previous) >= 0) {
@@ -184,7 +178,8 @@ final class Replication {
 
     private RaftMessage append(MemberId peer, long previous, List<RaftEntry> entries) {
         var position = new LogPosition(previous, state.log.term(previous));
-        return new RaftMessage.AppendEntries(state.self(), peer, state.term(), position, entries, state.commit());
+        return new RaftMessage.AppendEntries(
+                state.self(), peer, state.term(), position, entries, state.commit());
     }
 
     private RaftMessage heartbeat(MemberId peer, Progress progress, long number) {

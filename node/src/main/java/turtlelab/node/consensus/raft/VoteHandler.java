@@ -1,13 +1,14 @@
 package turtlelab.node.consensus.raft;
 
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.RaftMessage.PreVoteResponse;
 import turtlelab.node.consensus.RaftMessage.PreVoteRequest;
-import turtlelab.node.consensus.RaftMessage.VoteResponse;
+import turtlelab.node.consensus.RaftMessage.PreVoteResponse;
 import turtlelab.node.consensus.RaftMessage.VoteRequest;
+import turtlelab.node.consensus.RaftMessage.VoteResponse;
 
 /**
- * A handler for vote and pre-vote requests in any role. A learner also responds, since it may have been promoted without knowing yet; the candidate decides whose votes count.
+ * A handler for vote and pre-vote requests in any role. A learner also responds, since it may have
+ * been promoted without knowing yet; the candidate decides whose votes count.
  */
 final class VoteHandler {
     private final RaftState state;
@@ -30,12 +31,11 @@ final class VoteHandler {
         state.out.send(new PreVoteResponse(state.self(), request.from(), term, granted));
     }
 
-    /**
- * Handles a vote request of the current term.
- */
+    /** Handles a vote request of the current term. */
     void handle(VoteRequest request) {
         boolean granted =
-                canVoteFor(request.from()) && state.rules.upToDate(request.last(), state.log.last());
+                canVoteFor(request.from())
+                        && state.rules.upToDate(request.last(), state.log.last());
         if (granted) {
             state.voteFor(request.from());
             state.timer.reset();

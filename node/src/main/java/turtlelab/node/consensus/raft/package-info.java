@@ -1,6 +1,4 @@
-/**
- * The deterministic Raft core: inputs in, decisions out, with no clock, thread or I/O.
- */
+/** The deterministic Raft core: inputs in, decisions out, with no clock, thread or I/O. */
 @NullMarked
 package turtlelab.node.consensus.raft;
 

@@ -5,9 +5,7 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.MembershipChange;
 
-/**
- * A codec for the data of a membership entry: the change and its proposer's context.
- */
+/** A codec for the data of a membership entry: the change and its proposer's context. */
 public final class ChangeCodec {
     private static final int ADD_VOTER = 1;
     private static final int ADD_LEARNER = 2;
@@ -17,9 +15,7 @@ public final class ChangeCodec {
 
     private ChangeCodec() {}
 
-    /**
- * A decoded membership entry.
- */
+    /** A decoded membership entry. */
     public record Proposal(MembershipChange change, Bytes context) {}
 
     public static Bytes encode(MembershipChange change, Bytes context) {

@@ -4,7 +4,9 @@ import java.nio.ByteBuffer;
 import turtlelab.node.consensus.RaftMessage;
 
 /**
- * A codec for Raft messages. Any input decodes to a message or throws {@link MalformedMessageException}, and memory is allocated only for bytes that are present. Framing and size limits are left to the transport.
+ * A codec for Raft messages. Any input decodes to a message or throws {@link
+ * MalformedMessageException}, and memory is allocated only for bytes that are present. Framing and
+ * size limits are left to the transport.
  */
 public final class MessageCodec {
     private MessageCodec() {}

@@ -6,37 +6,35 @@ import java.util.List;
 import java.util.TreeMap;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.LogPosition;
 import turtlelab.node.consensus.Membership;
-import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.Peer;
+import turtlelab.node.consensus.RaftEntry;
+import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.RaftRefusal;
 import turtlelab.node.consensus.RaftSnapshotMeta;
 
-/**
- * A decoder for the message bodies that {@link MessageEncoder} encodes.
- */
+/** A decoder for the message bodies that {@link MessageEncoder} encodes. */
 final class MessageDecoder {
     private static final int MIN_ENTRY_BYTES = Long.BYTES + Byte.BYTES + Integer.BYTES;
     private static final int MIN_PEER_BYTES = Long.BYTES + Byte.BYTES + Integer.BYTES;
 
     private MessageDecoder() {}
 
-    /**
- * The header of every message.
- */
+    /** The header of every message. */
     record Header(MemberId from, MemberId to, long term) {}
 
-    static RaftMessage body(MessageType type, Header header, WireReader in) throws MalformedMessageException {
+    static RaftMessage body(MessageType type, Header header, WireReader in)
+            throws MalformedMessageException {
         var from = header.from();
         var to = header.to();
         var term = header.term();
         return switch (type) {
             case PRE_VOTE_REQUEST -> new RaftMessage.PreVoteRequest(from, to, term, position(in));
             case PRE_VOTE_ANSWER -> new RaftMessage.PreVoteResponse(from, to, term, in.flag());
-            case VOTE_REQUEST -> new RaftMessage.VoteRequest(from, to, term, position(in), in.flag());
+            case VOTE_REQUEST ->
+                    new RaftMessage.VoteRequest(from, to, term, position(in), in.flag());
             case VOTE_ANSWER -> new RaftMessage.VoteResponse(from, to, term, in.flag());
             case APPEND -> append(header, in);
             case APPEND_ACCEPTED -> new RaftMessage.AppendAccepted(from, to, term, in.count());
@@ -53,17 +51,20 @@ final class MessageDecoder {
                     new RaftMessage.ForwardRefused(
                             from, to, term, in.longValue(), in.oneOf(RaftRefusal.values()));
             case READ_REQUEST -> new RaftMessage.ReadIndexRequest(from, to, term, in.longValue());
-            case READ_ANSWER -> new RaftMessage.ReadIndexResponse(from, to, term, in.longValue(), in.count());
+            case READ_ANSWER ->
+                    new RaftMessage.ReadIndexResponse(from, to, term, in.longValue(), in.count());
             case TIMEOUT_NOW -> new RaftMessage.TimeoutNow(from, to, term);
             case SNAPSHOT_OFFER ->
-                    new RaftMessage.SnapshotOffer(from, to, term, in.longValue(), snapshotMetadata(in));
+                    new RaftMessage.SnapshotOffer(
+                            from, to, term, in.longValue(), snapshotMetadata(in));
             case SNAPSHOT_CHUNK -> chunk(header, in);
             case SNAPSHOT_ANSWER -> snapshotResponse(header, in);
             case REMOVED -> new RaftMessage.Removed(from, to, term);
         };
     }
 
-    private static RaftMessage append(Header header, WireReader in) throws MalformedMessageException {
+    private static RaftMessage append(Header header, WireReader in)
+            throws MalformedMessageException {
         var previous = position(in);
         var commit = in.count();
         var size = in.listSize(MIN_ENTRY_BYTES);
@@ -80,7 +81,8 @@ final class MessageDecoder {
                 header.from(), header.to(), header.term(), previous, entries, commit);
     }
 
-    private static RaftMessage chunk(Header header, WireReader in) throws MalformedMessageException {
+    private static RaftMessage chunk(Header header, WireReader in)
+            throws MalformedMessageException {
         var transfer = in.longValue();
         var offset = in.count();
         var crc = in.intValue();
@@ -89,7 +91,8 @@ final class MessageDecoder {
                 header.from(), header.to(), header.term(), transfer, offset, in.bytes(), crc, last);
     }
 
-    private static RaftMessage snapshotResponse(Header header, WireReader in) throws MalformedMessageException {
+    private static RaftMessage snapshotResponse(Header header, WireReader in)
+            throws MalformedMessageException {
         var transfer = in.longValue();
         var stage = in.oneOf(RaftMessage.SnapshotResponse.Stage.values());
         return new RaftMessage.SnapshotResponse(
@@ -109,7 +112,8 @@ final class MessageDecoder {
         return new LogPosition(in.count(), in.count());
     }
 
-    private static RaftSnapshotMeta snapshotMetadata(WireReader in) throws MalformedMessageException {
+    private static RaftSnapshotMeta snapshotMetadata(WireReader in)
+            throws MalformedMessageException {
         return new RaftSnapshotMeta(position(in), membership(in));
     }
 

@@ -1,14 +1,12 @@
 package turtlelab.node.consensus.wire;
 
 import turtlelab.node.base.Bytes;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.LogPosition;
 import turtlelab.node.consensus.Membership;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.RaftMessage;
 
-/**
- * An encoder for message bodies.
- */
+/** An encoder for message bodies. */
 final class MessageEncoder {
     private MessageEncoder() {}
 
@@ -53,7 +51,8 @@ final class MessageEncoder {
             case RaftMessage.ForwardRefused refused ->
                     out.longValue(refused.id()).oneOf(refused.refusal());
             case RaftMessage.ReadIndexRequest request -> out.longValue(request.id());
-            case RaftMessage.ReadIndexResponse response -> out.longValue(response.id()).longValue(response.index());
+            case RaftMessage.ReadIndexResponse response ->
+                    out.longValue(response.id()).longValue(response.index());
             case RaftMessage.TimeoutNow _, RaftMessage.Removed _ -> {}
             case RaftMessage.SnapshotOffer offer -> {
                 out.longValue(offer.transfer());

@@ -3,7 +3,8 @@ package turtlelab.node.consensus.wire;
 import turtlelab.node.consensus.RaftMessage;
 
 /**
- * The type of a Raft message. The ordinal is its first byte on the wire: append only, never reorder. The relay of labctl keeps a matching list of names.
+ * The type of a Raft message. The ordinal is its first byte on the wire: append only, never
+ * reorder. The relay of labctl keeps a matching list of names.
  */
 enum MessageType {
     PRE_VOTE_REQUEST,

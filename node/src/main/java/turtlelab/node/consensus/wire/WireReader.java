@@ -7,7 +7,8 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
 
 /**
- * A reader for the output of {@link WireWriter}. Every read checks the remaining bytes first, so a false length never causes an allocation.
+ * A reader for the output of {@link WireWriter}. Every read checks the remaining bytes first, so a
+ * false length never causes an allocation.
  */
 final class WireReader {
     private final ByteBuffer in;
@@ -94,7 +95,8 @@ final class WireReader {
 
     private void need(int size) throws MalformedMessageException {
         if (size < 0 || size > in.remaining()) {
-            throw new MalformedMessageException(size + " bytes wanted, " + in.remaining() + " left");
+            throw new MalformedMessageException(
+                    size + " bytes wanted, " + in.remaining() + " left");
         }
     }
 }

@@ -34,9 +34,7 @@ final class WireWriter {
         return this;
     }
 
-    /**
- * Writes an enum's ordinal. The order is part of the wire format: only append constants.
- */
+    /** Writes an enum's ordinal. The order is part of the wire format: only append constants. */
     @SuppressWarnings("EnumOrdinal") // the ordinal is the wire format
     WireWriter oneOf(Enum<?> value) {
         return byteValue(value.ordinal());

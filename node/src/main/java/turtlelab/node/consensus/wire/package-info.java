@@ -1,6 +1,4 @@
-/**
- * Bounds-checked codecs for Raft messages, entries and membership changes.
- */
+/** Bounds-checked codecs for Raft messages, entries and membership changes. */
 @NullMarked
 package turtlelab.node.consensus.wire;
 

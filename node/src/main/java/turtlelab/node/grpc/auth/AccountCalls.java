@@ -39,20 +39,19 @@ import turtlelab.node.grpc.RpcResult;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.auth.AccountChange;
 import turtlelab.node.state.auth.AuthInfo;
-import turtlelab.node.state.auth.RequiredPermission;
 import turtlelab.node.state.auth.Permission;
-import turtlelab.node.state.kv.KeyRange;
+import turtlelab.node.state.auth.RequiredPermission;
+import turtlelab.node.state.mvcc.KeyRange;
 
-/**
- * The mutating calls of etcd's Auth service. Permissions are checked when the entry is applied.
- */
+/** The mutating calls of etcd's Auth service. Permissions are checked when the entry is applied. */
 public final class AccountCalls {
     private static final Logger LOG = LoggerFactory.getLogger(AccountCalls.class);
     private static final int SHORT_PASSWORD = 8;
 
     /**
- * The options field, which the library's older message lacks, and its {@code no_password} value.
- */
+     * The options field, which the library's older message lacks, and its {@code no_password}
+     * value.
+     */
     private static final int OPTIONS_FIELD = 3;
 
     private static final ByteString NO_PASSWORD = ByteString.fromHex("0801");
@@ -61,18 +60,17 @@ public final class AccountCalls {
     private final Executor hashing;
 
     /**
- * Creates the calls.
- * @param hashing runs the slow password hashing; may reject it when overloaded
- */
+     * Creates the calls.
+     *
+     * @param hashing runs the slow password hashing; may reject it when overloaded
+     */
     public AccountCalls(AuthGuard guard, PasswordHasher passwordHasher, Executor hashing) {
         this.guard = guard;
         this.passwordHasher = passwordHasher;
         this.hashing = hashing;
     }
 
-    /**
- * The request fields that create a user without a password.
- */
+    /** The request fields that create a user without a password. */
     public static UnknownFieldSet withoutPassword() {
         return UnknownFieldSet.newBuilder()
                 .mergeLengthDelimitedField(OPTIONS_FIELD, NO_PASSWORD)
@@ -193,7 +191,8 @@ public final class AccountCalls {
     }
 
     /** Uses the request's {@code hashedPassword} when it has no plain password. */
-    private <A> AuthenticatedCall<String, A> withHash(Message request, AuthenticatedCall<String, A> call) {
+    private <A> AuthenticatedCall<String, A> withHash(
+            Message request, AuthenticatedCall<String, A> call) {
         var given = HashedPasswordField.read(request);
         return (password, auth) -> {
             if (given.isEmpty() || !password.isEmpty()) {
@@ -209,16 +208,17 @@ public final class AccountCalls {
         };
     }
 
-    /**
- * Hashes the password before the call, but only after checking that the user is root.
- */
+    /** Hashes the password before the call, but only after checking that the user is root. */
     private <A> AuthenticatedCall<String, A> hashed(AuthenticatedCall<String, A> call) {
         AuthenticatedCall<String, A> working =
                 (password, auth) ->
                         CompletableFuture.supplyAsync(() -> hash(password), hashing)
                                 .thenCompose(hash -> call.handle(hash, auth));
         return (password, auth) ->
-                guard.afterReadIndex(() -> guard.require(RequiredPermission.Level.ROOT, working).handle(password, auth));
+                guard.afterReadIndex(
+                        () ->
+                                guard.require(RequiredPermission.Level.ROOT, working)
+                                        .handle(password, auth));
     }
 
     private String hash(String password) {

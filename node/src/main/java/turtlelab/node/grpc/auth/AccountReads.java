@@ -22,9 +22,7 @@ import turtlelab.node.state.auth.Accounts;
 import turtlelab.node.state.auth.AuthInfo;
 import turtlelab.node.state.auth.RequiredPermission;
 
-/**
- * The read-only calls of etcd's Auth service, all linearizable.
- */
+/** The read-only calls of etcd's Auth service, all linearizable. */
 public record AccountReads(AuthGuard guard) {
     public CompletableFuture<RpcResult<AuthUserGetResponse>> user(
             AuthUserGetRequest request, AuthInfo auth) {
@@ -42,7 +40,9 @@ public record AccountReads(AuthGuard guard) {
     public CompletableFuture<RpcResult<AuthRoleGetResponse>> role(
             AuthRoleGetRequest request, AuthInfo auth) {
         return read(
-                auth, new RequiredPermission.HaveRole(request.getRole()), all -> describe(all, request.getRole()));
+                auth,
+                new RequiredPermission.HaveRole(request.getRole()),
+                all -> describe(all, request.getRole()));
     }
 
     public CompletableFuture<RpcResult<AuthUserListResponse>> users(
@@ -51,7 +51,9 @@ public record AccountReads(AuthGuard guard) {
         return read(
                 auth,
                 RequiredPermission.Level.ROOT,
-                all -> RpcResult.ok(response.setHeader(header()).addAllUsers(all.userNames()).build()));
+                all ->
+                        RpcResult.ok(
+                                response.setHeader(header()).addAllUsers(all.userNames()).build()));
     }
 
     public CompletableFuture<RpcResult<AuthRoleListResponse>> roles(
@@ -60,11 +62,17 @@ public record AccountReads(AuthGuard guard) {
         return read(
                 auth,
                 RequiredPermission.Level.ROOT,
-                all -> RpcResult.ok(response.setHeader(header()).addAllRoles(all.roleNames()).build()));
+                all ->
+                        RpcResult.ok(
+                                response.setHeader(header()).addAllRoles(all.roleNames()).build()));
     }
 
-    public CompletableFuture<RpcResult<DynamicMessage>> status(DynamicMessage request, AuthInfo auth) {
-        return read(auth, RequiredPermission.Level.ROOT, all -> RpcResult.ok(AuthStatus.response(header(), all)));
+    public CompletableFuture<RpcResult<DynamicMessage>> status(
+            DynamicMessage request, AuthInfo auth) {
+        return read(
+                auth,
+                RequiredPermission.Level.ROOT,
+                all -> RpcResult.ok(AuthStatus.response(header(), all)));
     }
 
     private RpcResult<AuthRoleGetResponse> describe(Accounts all, String name) {
@@ -87,7 +95,9 @@ public record AccountReads(AuthGuard guard) {
             AuthInfo auth, RequiredPermission required, Function<Accounts, RpcResult<A>> query) {
         Supplier<RpcResult<A>> describe = () -> query.apply(guard.replica().state().accounts());
         return guard.afterReadIndex(
-                () -> CompletableFuture.completedFuture(guard.authorizedRead(auth, required, describe)));
+                () ->
+                        CompletableFuture.completedFuture(
+                                guard.authorizedRead(auth, required, describe)));
     }
 
     private ResponseHeader header() {

@@ -8,20 +8,21 @@ import java.util.function.Supplier;
 import turtlelab.node.auth.TokenProvider;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.RpcResult;
-import turtlelab.node.grpc.stream.StreamListener;
 import turtlelab.node.grpc.stream.DeferredStreamListener;
+import turtlelab.node.grpc.stream.StreamListener;
 import turtlelab.node.grpc.stream.StreamServer;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.auth.AuthInfo;
 import turtlelab.node.state.auth.RequiredPermission;
 
 /**
- * A guard that authenticates calls, and applies {@link Authorizer} to those that bypass the Raft log.
+ * A guard that authenticates calls, and applies {@link Authorizer} to those that bypass the Raft
+ * log.
  */
 public record AuthGuard(Replica replica, Optional<TokenProvider> tokens) {
     /**
- * Authenticates by token, else by certificate. A bad token is ignored while auth is disabled.
- */
+     * Authenticates by token, else by certificate. A bad token is ignored while auth is disabled.
+     */
     public AuthInfo authenticate(Metadata headers) {
         var accounts = replica.state().accounts();
         if (!accounts.areInUse()) {
@@ -34,17 +35,14 @@ public record AuthGuard(Replica replica, Optional<TokenProvider> tokens) {
                         .orElse(accounts.enabled() ? AuthInfo.INVALID_TOKEN : AuthInfo.ANONYMOUS);
     }
 
-    /**
- * Checks a permission against the local state; empty if it is granted.
- */
+    /** Checks a permission against the local state; empty if it is granted. */
     public Optional<EtcdError> check(AuthInfo auth, RequiredPermission required) {
         return replica.state().authorizer().rejection(auth, required).map(EtcdError::of);
     }
 
-    /**
- * Authorizes a read before and after it runs, since a permission may be revoked meanwhile.
- */
-    public <A> RpcResult<A> authorizedRead(AuthInfo auth, RequiredPermission required, Supplier<RpcResult<A>> read) {
+    /** Authorizes a read before and after it runs, since a permission may be revoked meanwhile. */
+    public <A> RpcResult<A> authorizedRead(
+            AuthInfo auth, RequiredPermission required, Supplier<RpcResult<A>> read) {
         var refusal = check(auth, required);
         if (refusal.isPresent()) {
             return RpcResult.failed(refusal.get());
@@ -53,10 +51,9 @@ public record AuthGuard(Replica replica, Optional<TokenProvider> tokens) {
         return check(auth, required).map(RpcResult::<A>failed).orElse(rpcResult);
     }
 
-    /**
- * Wraps a call so that it requires a permission.
- */
-    public <Q, A> AuthenticatedCall<Q, A> require(RequiredPermission required, AuthenticatedCall<Q, A> call) {
+    /** Wraps a call so that it requires a permission. */
+    public <Q, A> AuthenticatedCall<Q, A> require(
+            RequiredPermission required, AuthenticatedCall<Q, A> call) {
         return (request, auth) ->
                 check(auth, required)
                         .map(it -> CompletableFuture.completedFuture(RpcResult.<A>failed(it)))
@@ -64,10 +61,13 @@ public record AuthGuard(Replica replica, Optional<TokenProvider> tokens) {
     }
 
     /**
- * Wraps a cluster-wide change that cannot be authorized at apply time. It requires root, checked once this member has caught up.
- */
-    public <Q, A> AuthenticatedCall<Q, A> requireRoot(Function<Q, CompletableFuture<RpcResult<A>>> call) {
-        AuthenticatedCall<Q, A> authorized = require(RequiredPermission.Level.ROOT, (request, _) -> call.apply(request));
+     * Wraps a cluster-wide change that cannot be authorized at apply time. It requires root,
+     * checked once this member has caught up.
+     */
+    public <Q, A> AuthenticatedCall<Q, A> requireRoot(
+            Function<Q, CompletableFuture<RpcResult<A>>> call) {
+        AuthenticatedCall<Q, A> authorized =
+                require(RequiredPermission.Level.ROOT, (request, _) -> call.apply(request));
         return (request, auth) ->
                 replica.hasCaughtUp()
                         ? authorized.handle(request, auth)
@@ -75,8 +75,9 @@ public record AuthGuard(Replica replica, Optional<TokenProvider> tokens) {
     }
 
     /**
- * Wraps a stream so that, if opened without auth, it fails instead of sending once auth is enabled.
- */
+     * Wraps a stream so that, if opened without auth, it fails instead of sending once auth is
+     * enabled.
+     */
     public <Q, A> StreamServer<Q, A> failOnAuthEnable(StreamServer<Q, A> server) {
         return (sink, headers) ->
                 server.open(
@@ -86,10 +87,9 @@ public record AuthGuard(Replica replica, Optional<TokenProvider> tokens) {
                         headers);
     }
 
-    /**
- * Runs the call after a ReadIndex.
- */
-    public <A> CompletableFuture<RpcResult<A>> afterReadIndex(Supplier<CompletableFuture<RpcResult<A>>> call) {
+    /** Runs the call after a ReadIndex. */
+    public <A> CompletableFuture<RpcResult<A>> afterReadIndex(
+            Supplier<CompletableFuture<RpcResult<A>>> call) {
         return replica.readIndex()
                 .thenCompose(
                         readIndex ->
@@ -100,8 +100,8 @@ public record AuthGuard(Replica replica, Optional<TokenProvider> tokens) {
     }
 
     /**
- * Authenticates and runs a call, catching up first if the token may be newer than local state.
- */
+     * Authenticates and runs a call, catching up first if the token may be newer than local state.
+     */
     public <Q, A> CompletableFuture<RpcResult<A>> call(
             AuthenticatedCall<Q, A> call, Q request, Metadata headers) {
         return isBehind(headers)
@@ -109,9 +109,7 @@ public record AuthGuard(Replica replica, Optional<TokenProvider> tokens) {
                 : call.handle(request, authenticate(headers));
     }
 
-    /**
- * Wraps a stream so that it requires a permission, catching up first if the token needs it.
- */
+    /** Wraps a stream so that it requires a permission, catching up first if the token needs it. */
     public <Q, A> StreamServer<Q, A> wrap(RequiredPermission required, StreamServer<Q, A> server) {
         StreamServer<Q, A> authorized =
                 (sink, headers) -> {

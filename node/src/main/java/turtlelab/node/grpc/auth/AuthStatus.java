@@ -1,6 +1,6 @@
 package turtlelab.node.grpc.auth;
 
-import static turtlelab.node.grpc.newer.DynamicRpc.field;
+import static turtlelab.node.grpc.DynamicRpc.field;
 
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DynamicMessage;
@@ -8,12 +8,10 @@ import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.ResponseHeader;
 import io.grpc.MethodDescriptor;
 import java.util.List;
-import turtlelab.node.grpc.newer.DynamicRpc;
+import turtlelab.node.grpc.DynamicRpc;
 import turtlelab.node.state.auth.Accounts;
 
-/**
- * The AuthStatus call of etcd 3.5, which reports whether authentication is enabled.
- */
+/** The AuthStatus call of etcd 3.5, which reports whether authentication is enabled. */
 public final class AuthStatus {
     private static final DynamicRpc CALL =
             DynamicRpc.of(

@@ -5,7 +5,8 @@ import turtlelab.node.grpc.RpcResult;
 import turtlelab.node.state.auth.AuthInfo;
 
 /**
- * A unary call that receives the authenticated user. It must ensure authorization, at apply time or through {@link AuthGuard}.
+ * A unary call that receives the authenticated user. It must ensure authorization, at apply time or
+ * through {@link AuthGuard}.
  */
 @FunctionalInterface
 public interface AuthenticatedCall<Q, A> {

@@ -12,7 +12,8 @@ import turtlelab.node.state.auth.AuthInfo;
 import turtlelab.node.tls.AcceptedChannel;
 
 /**
- * An interceptor that adds the certificate's user to a call's metadata, which then holds all credentials.
+ * An interceptor that adds the certificate's user to a call's metadata, which then holds all
+ * credentials.
  */
 public final class CredentialsInterceptor implements ServerInterceptor {
     private static final Metadata.Key<String> TOKEN =
@@ -21,8 +22,8 @@ public final class CredentialsInterceptor implements ServerInterceptor {
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
     /**
- * Clients cannot forge it: it is overwritten here, and the gateway forwards no binary metadata.
- */
+     * Clients cannot forge it: it is overwritten here, and the gateway forwards no binary metadata.
+     */
     private static final Metadata.Key<byte[]> CERT_USER =
             Metadata.Key.of("certified-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
@@ -39,9 +40,7 @@ public final class CredentialsInterceptor implements ServerInterceptor {
         return next.startCall(call, headers);
     }
 
-    /**
- * The auth token, or an empty string.
- */
+    /** The auth token, or an empty string. */
     static String token(Metadata headers) {
         var token = headers.get(TOKEN);
         var given = token != null ? token : requireNonNullElse(headers.get(AUTHORIZATION), "");

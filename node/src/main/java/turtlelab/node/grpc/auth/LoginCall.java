@@ -5,8 +5,8 @@ import io.etcd.jetcd.api.AuthenticateResponse;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import turtlelab.node.auth.PasswordHasher;
 import turtlelab.node.auth.JwtTokens;
+import turtlelab.node.auth.PasswordHasher;
 import turtlelab.node.auth.SimpleTokens;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.ResponseHeaders;
@@ -18,6 +18,7 @@ import turtlelab.node.state.auth.AuthUser;
 
 /**
  * The Authenticate call, which issues a token for a password.
+ *
  * @param hashing runs the slow password hashing; may reject it when overloaded
  */
 record LoginCall(AuthGuard guard, PasswordHasher passwordHasher, Executor hashing)
@@ -47,7 +48,9 @@ record LoginCall(AuthGuard guard, PasswordHasher passwordHasher, Executor hashin
         return switch (guard.tokens().orElse(null)) {
             case null -> failed(EtcdError.AUTH_FAILED);
             case SimpleTokens simple ->
-                    replicateToken(simple.newSecret(), new AuthInfo(AuthInfo.Method.LOGIN, name, now.revision()));
+                    replicateToken(
+                            simple.newSecret(),
+                            new AuthInfo(AuthInfo.Method.LOGIN, name, now.revision()));
             case JwtTokens signed ->
                     CompletableFuture.completedFuture(
                             signed.issue(name, now.revision())
@@ -70,10 +73,13 @@ record LoginCall(AuthGuard guard, PasswordHasher passwordHasher, Executor hashin
         }
     }
 
-    private CompletableFuture<RpcResult<AuthenticateResponse>> replicateToken(String secret, AuthInfo user) {
+    private CompletableFuture<RpcResult<AuthenticateResponse>> replicateToken(
+            String secret, AuthInfo user) {
         return guard.replica()
                 .execute(new Command.LogIn(SimpleTokens.digest(secret), user))
-                .thenApply(outcome -> RpcResult.of(outcome, it -> response(secret + "." + it.index())));
+                .thenApply(
+                        outcome ->
+                                RpcResult.of(outcome, it -> response(secret + "." + it.index())));
     }
 
     private AuthenticateResponse response(String token) {

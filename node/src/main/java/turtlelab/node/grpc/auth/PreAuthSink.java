@@ -5,7 +5,8 @@ import turtlelab.node.grpc.stream.ResponseSink;
 import turtlelab.node.replica.Replica;
 
 /**
- * A response sink for a stream opened while this member had auth disabled. Once auth is enabled it fails the stream, and clients reconnect automatically.
+ * A response sink for a stream opened while this member had auth disabled. Once auth is enabled it
+ * fails the stream, and clients reconnect automatically.
  */
 record PreAuthSink<A>(ResponseSink<A> delegate, Replica replica) implements ResponseSink<A> {
     @Override

@@ -1,6 +1,4 @@
-/**
- * etcd's Auth service, and the authentication of all calls.
- */
+/** etcd's Auth service, and the authentication of all calls. */
 @NullMarked
 package turtlelab.node.grpc.auth;
 

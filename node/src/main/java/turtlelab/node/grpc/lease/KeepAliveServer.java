@@ -15,7 +15,8 @@ import turtlelab.node.state.auth.AuthInfo;
 import turtlelab.node.state.auth.RequiredPermission;
 
 /**
- * A server for lease keepalive streams. It handles one request at a time, and none while the client is not reading responses, so a client holds at most two messages in memory.
+ * A server for lease keepalive streams. It handles one request at a time, and none while the client
+ * is not reading responses, so a client holds at most two messages in memory.
  */
 public final class KeepAliveServer
         implements StreamServer<LeaseKeepAliveRequest, LeaseKeepAliveResponse> {
@@ -57,7 +58,9 @@ public final class KeepAliveServer
             synchronized (this) {
                 inProgress = true;
             }
-            var _ = lessor.keepAlive(request.getID()).thenAccept(it -> respond(request.getID(), it));
+            var _ =
+                    lessor.keepAlive(request.getID())
+                            .thenAccept(it -> respond(request.getID(), it));
         }
 
         @Override

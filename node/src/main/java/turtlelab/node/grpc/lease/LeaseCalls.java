@@ -18,7 +18,7 @@ import turtlelab.node.lease.LeaseResult;
 import turtlelab.node.lease.Lessor;
 import turtlelab.node.state.auth.AuthInfo;
 import turtlelab.node.state.auth.RequiredPermission;
-import turtlelab.node.state.kv.KeyRange;
+import turtlelab.node.state.mvcc.KeyRange;
 
 /** The unary calls of etcd's Lease service. */
 public final class LeaseCalls {
@@ -30,9 +30,10 @@ public final class LeaseCalls {
     private final Executor readers;
 
     /**
- * Creates the calls.
- * @param readers runs potentially large reads
- */
+     * Creates the calls.
+     *
+     * @param readers runs potentially large reads
+     */
     public LeaseCalls(AuthGuard guard, Lessor lessor, Executor readers) {
         this.guard = guard;
         this.lessor = lessor;
@@ -80,9 +81,11 @@ public final class LeaseCalls {
                         readers);
     }
 
-    public CompletableFuture<RpcResult<DynamicMessage>> leases(DynamicMessage request, AuthInfo auth) {
+    public CompletableFuture<RpcResult<DynamicMessage>> leases(
+            DynamicMessage request, AuthInfo auth) {
         return CompletableFuture.supplyAsync(
-                () -> guard.authorizedRead(auth, new RequiredPermission.AllLeases(), this::list), readers);
+                () -> guard.authorizedRead(auth, new RequiredPermission.AllLeases(), this::list),
+                readers);
     }
 
     private RpcResult<DynamicMessage> list() {
@@ -103,9 +106,7 @@ public final class LeaseCalls {
         };
     }
 
-    /**
- * Authorization uses the keys that the leader returned, not the local ones.
- */
+    /** Authorization uses the keys that the leader returned, not the local ones. */
     private static RequiredPermission permissionFor(LeaseResult result) {
         return result instanceof LeaseResult.Alive(_, _, var keys) && !keys.isEmpty()
                 ? RequiredPermission.reading(keys.stream().map(KeyRange::single).toList())

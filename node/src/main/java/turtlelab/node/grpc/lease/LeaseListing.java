@@ -1,6 +1,6 @@
 package turtlelab.node.grpc.lease;
 
-import static turtlelab.node.grpc.newer.DynamicRpc.field;
+import static turtlelab.node.grpc.DynamicRpc.field;
 
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
@@ -10,7 +10,7 @@ import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.ResponseHeader;
 import io.grpc.MethodDescriptor;
 import java.util.List;
-import turtlelab.node.grpc.newer.DynamicRpc;
+import turtlelab.node.grpc.DynamicRpc;
 
 /** The call that lists leases, with its messages, which jetcd's library does not know yet. */
 public final class LeaseListing {

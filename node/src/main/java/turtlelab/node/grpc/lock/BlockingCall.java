@@ -11,12 +11,13 @@ import turtlelab.node.grpc.auth.AuthGuard;
 import turtlelab.node.grpc.stream.ResponseSink;
 import turtlelab.node.grpc.stream.StreamListener;
 import turtlelab.node.grpc.stream.StreamServer;
-import turtlelab.node.lease.queue.LockWaiter;
+import turtlelab.node.lease.concurrency.LockWaiter;
 import turtlelab.node.state.auth.AuthInfo;
 import turtlelab.node.state.auth.RequiredPermission;
 
 /**
- * A server for single-request calls that may block indefinitely. Each runs on its own virtual thread, whose waits are cancelled when the client disconnects.
+ * A server for single-request calls that may block indefinitely. Each runs on its own virtual
+ * thread, whose waits are cancelled when the client disconnects.
  */
 final class BlockingCall<Q, A> implements StreamServer<Q, A> {
     private static final Logger LOG = LoggerFactory.getLogger(BlockingCall.class);
@@ -32,14 +33,16 @@ final class BlockingCall<Q, A> implements StreamServer<Q, A> {
     private final Handler<Q, A> handler;
     private final Semaphore permits = new Semaphore(MAX_CALLS);
 
-    /**
- * A handler that responds and ends the call.
- */
+    /** A handler that responds and ends the call. */
     interface Handler<Q, A> {
         void handle(Q request, Client<A> client) throws InterruptedException;
     }
 
-    BlockingCall(String name, AuthGuard guard, Function<Q, RequiredPermission> permission, Handler<Q, A> handler) {
+    BlockingCall(
+            String name,
+            AuthGuard guard,
+            Function<Q, RequiredPermission> permission,
+            Handler<Q, A> handler) {
         this.guard = guard;
         this.permission = permission;
         this.name = name;
@@ -51,9 +54,7 @@ final class BlockingCall<Q, A> implements StreamServer<Q, A> {
         return new Call(sink, guard.authenticate(headers).longLived());
     }
 
-    /**
- * The handler's view of the client.
- */
+    /** The handler's view of the client. */
     static final class Client<A> {
         private final ResponseSink<A> sink;
         private final AuthInfo auth;
@@ -68,16 +69,12 @@ final class BlockingCall<Q, A> implements StreamServer<Q, A> {
             return auth;
         }
 
-        /**
- * The call's waiter, which is cancelled when the client disconnects.
- */
+        /** The call's waiter, which is cancelled when the client disconnects. */
         LockWaiter waiter() {
             return waiter;
         }
 
-        /**
- * Sends one of several responses, waiting until the client is ready.
- */
+        /** Sends one of several responses, waiting until the client is ready. */
         void send(A response) throws InterruptedException {
             if (!sink.isReady()) {
                 while (!sink.isReady()) {
@@ -88,9 +85,7 @@ final class BlockingCall<Q, A> implements StreamServer<Q, A> {
             sink.send(response);
         }
 
-        /**
- * Sends the only response and ends the call.
- */
+        /** Sends the only response and ends the call. */
         void finish(A response) {
             sink.send(response);
             sink.end();

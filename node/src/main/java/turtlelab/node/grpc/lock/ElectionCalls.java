@@ -18,20 +18,20 @@ import java.util.function.Supplier;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.ResponseHeaders;
-import turtlelab.node.grpc.RpcResult;
 import turtlelab.node.grpc.ResponseMapper;
+import turtlelab.node.grpc.RpcResult;
 import turtlelab.node.grpc.auth.AuthGuard;
 import turtlelab.node.grpc.lock.BlockingCall.Client;
 import turtlelab.node.grpc.stream.StreamServer;
-import turtlelab.node.lease.queue.EnqueueResult;
-import turtlelab.node.lease.queue.LockKey;
-import turtlelab.node.lease.queue.LockQueues;
+import turtlelab.node.lease.concurrency.EnqueueResult;
+import turtlelab.node.lease.concurrency.LockKey;
+import turtlelab.node.lease.concurrency.LockQueues;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.auth.AuthInfo;
 import turtlelab.node.state.auth.RequiredPermission;
-import turtlelab.node.state.kv.KeyValue;
-import turtlelab.node.state.kv.KvResult;
+import turtlelab.node.state.mvcc.KeyValue;
+import turtlelab.node.state.mvcc.KvResult;
 
 /** The calls of etcd's Election service. */
 public final class ElectionCalls {
@@ -54,9 +54,7 @@ public final class ElectionCalls {
                 this::campaign);
     }
 
-    /**
- * Streams the current leader and every later change.
- */
+    /** Streams the current leader and every later change. */
     public StreamServer<LeaderRequest, LeaderResponse> observe() {
         return new BlockingCall<>(
                 "observe",
@@ -104,9 +102,7 @@ public final class ElectionCalls {
                 .build();
     }
 
-    /**
- * Updates the leader's value, if it is still the leader.
- */
+    /** Updates the leader's value, if it is still the leader. */
     public CompletableFuture<RpcResult<ProclaimResponse>> proclaim(
             ProclaimRequest request, AuthInfo auth) {
         if (!request.hasLeader()) {
@@ -132,15 +128,16 @@ public final class ElectionCalls {
                 && succeeded;
     }
 
-    /**
- * Returns the current leader.
- */
-    public CompletableFuture<RpcResult<LeaderResponse>> leader(LeaderRequest request, AuthInfo auth) {
-        Supplier<RpcResult<LeaderResponse>> lookup = () -> leader(queues.first(bytes(request.getName())));
+    /** Returns the current leader. */
+    public CompletableFuture<RpcResult<LeaderResponse>> leader(
+            LeaderRequest request, AuthInfo auth) {
+        Supplier<RpcResult<LeaderResponse>> lookup =
+                () -> leader(queues.first(bytes(request.getName())));
         return guard.afterReadIndex(
                         () ->
                                 CompletableFuture.completedFuture(
-                                        guard.authorizedRead(auth, readPermission(request), lookup)))
+                                        guard.authorizedRead(
+                                                auth, readPermission(request), lookup)))
                 .thenApply(LockErrors::translate);
     }
 
@@ -150,10 +147,9 @@ public final class ElectionCalls {
                 .orElse(RpcResult.failed(EtcdError.NOBODY_ELECTED));
     }
 
-    /**
- * Gives up leadership; succeeds even if it was already lost.
- */
-    public CompletableFuture<RpcResult<ResignResponse>> resign(ResignRequest request, AuthInfo auth) {
+    /** Gives up leadership; succeeds even if it was already lost. */
+    public CompletableFuture<RpcResult<ResignResponse>> resign(
+            ResignRequest request, AuthInfo auth) {
         if (!request.hasLeader()) {
             return failed(EtcdError.NO_LEADER_FIELD);
         }
@@ -182,7 +178,8 @@ public final class ElectionCalls {
 
     private static LockKey lockKey(LeaderKey leader) {
         var prefix = bytes(leader.getName());
-        return new LockKey(prefix, bytes(leader.getKey()), leader.getRev(), leader.getLease(), false);
+        return new LockKey(
+                prefix, bytes(leader.getKey()), leader.getRev(), leader.getLease(), false);
     }
 
     private static Bytes bytes(ByteString string) {

@@ -13,16 +13,17 @@ import turtlelab.node.grpc.RpcResult;
 import turtlelab.node.grpc.auth.AuthGuard;
 import turtlelab.node.grpc.lock.BlockingCall.Client;
 import turtlelab.node.grpc.stream.StreamServer;
-import turtlelab.node.lease.queue.EnqueueResult;
-import turtlelab.node.lease.queue.LockQueues;
+import turtlelab.node.lease.concurrency.EnqueueResult;
+import turtlelab.node.lease.concurrency.LockQueues;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.auth.AuthInfo;
 import turtlelab.node.state.auth.RequiredPermission;
-import turtlelab.node.state.kv.KeyRange;
-import turtlelab.node.state.kv.Operation;
+import turtlelab.node.state.mvcc.KeyRange;
+import turtlelab.node.state.mvcc.Operation;
 
 /**
- * The calls of etcd's Lock service. A lock requested without a lease gets a one-minute lease, which is kept alive only while the call waits.
+ * The calls of etcd's Lock service. A lock requested without a lease gets a one-minute lease, which
+ * is kept alive only while the call waits.
  */
 public final class LockCalls {
     private final AuthGuard guard;
@@ -35,9 +36,7 @@ public final class LockCalls {
         this.headers = new ResponseHeaders(guard.replica());
     }
 
-    /**
- * Waits until the lock is held. A client that disconnects leaves the queue.
- */
+    /** Waits until the lock is held. A client that disconnects leaves the queue. */
     public StreamServer<LockRequest, LockResponse> lock() {
         return new BlockingCall<>(
                 "lock",
@@ -69,10 +68,9 @@ public final class LockCalls {
         }
     }
 
-    /**
- * Deletes the key of a lock, regardless of its owner.
- */
-    public CompletableFuture<RpcResult<UnlockResponse>> unlock(UnlockRequest request, AuthInfo auth) {
+    /** Deletes the key of a lock, regardless of its owner. */
+    public CompletableFuture<RpcResult<UnlockResponse>> unlock(
+            UnlockRequest request, AuthInfo auth) {
         var key = Bytes.wrap(request.getKey().toByteArray());
         if (key.isEmpty()) {
             return CompletableFuture.completedFuture(RpcResult.failed(EtcdError.NO_LOCK_KEY));

@@ -4,9 +4,7 @@ import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.RpcResult;
 import turtlelab.node.replica.Outcome;
 
-/**
- * A mapper from failed lock and election writes to etcd's errors.
- */
+/** A mapper from failed lock and election writes to etcd's errors. */
 final class LockErrors {
     private LockErrors() {}
 
@@ -17,9 +15,7 @@ final class LockErrors {
         };
     }
 
-    /**
- * Some get the code UNKNOWN, since etcd passes on the errors of its embedded client.
- */
+    /** Some get the code UNKNOWN, since etcd passes on the errors of its embedded client. */
     static EtcdError of(EtcdError error) {
         return switch (error) {
             case LEASE_NOT_FOUND -> EtcdError.NO_LEASE_FOR_LOCK;
@@ -30,6 +26,8 @@ final class LockErrors {
     }
 
     static <A> RpcResult<A> translate(RpcResult<A> rpcResult) {
-        return rpcResult instanceof RpcResult.Failed<A>(var error) ? RpcResult.failed(of(error)) : rpcResult;
+        return rpcResult instanceof RpcResult.Failed<A>(var error)
+                ? RpcResult.failed(of(error))
+                : rpcResult;
     }
 }

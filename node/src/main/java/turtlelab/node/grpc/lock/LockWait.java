@@ -1,19 +1,15 @@
 package turtlelab.node.grpc.lock;
 
 import java.util.OptionalLong;
-import turtlelab.node.lease.queue.EnqueueResult;
-import turtlelab.node.lease.queue.LockQueues;
-import turtlelab.node.lease.queue.LockWaiter;
+import turtlelab.node.lease.concurrency.EnqueueResult;
+import turtlelab.node.lease.concurrency.LockQueues;
+import turtlelab.node.lease.concurrency.LockWaiter;
 
-/**
- * A cancellable wait for a lock or an election.
- */
+/** A cancellable wait for a lock or an election. */
 final class LockWait {
     private LockWait() {}
 
-    /**
- * Like {@link LockQueues#awaitTurn}, but leaves the queue if the client disconnects.
- */
+    /** Like {@link LockQueues#awaitTurn}, but leaves the queue if the client disconnects. */
     static OptionalLong await(LockQueues queues, EnqueueResult.Queued entry, LockWaiter waiter)
             throws InterruptedException {
         try {

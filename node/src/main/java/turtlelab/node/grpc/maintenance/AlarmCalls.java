@@ -12,18 +12,17 @@ import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.RpcResult;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.replica.Replica;
-import turtlelab.node.state.Command;
 import turtlelab.node.state.ApplyResult;
+import turtlelab.node.state.Command;
 import turtlelab.node.state.alarm.Alarm;
 import turtlelab.node.state.alarm.RaisedAlarm;
 
 /**
- * The Alarm call, which lists, raises and disarms alarms through Raft. Requests that crash etcd 3.4 (an unknown action, an alarm of type NONE) are rejected.
+ * The Alarm call, which lists, raises and disarms alarms through Raft. Requests that crash etcd 3.4
+ * (an unknown action, an alarm of type NONE) are rejected.
  */
 final class AlarmCalls {
-    /**
- * Alarm types are numbers here, since the library's enum has only two of etcd's three.
- */
+    /** Alarm types are numbers here, since the library's enum has only two of etcd's three. */
     private static final int ALL = 0;
 
     private final Replica replica;
@@ -47,9 +46,7 @@ final class AlarmCalls {
         };
     }
 
-    /**
- * Formats an alarm as etcd does in the errors of Status.
- */
+    /** Formats an alarm as etcd does in the errors of Status. */
     static String text(RaisedAlarm alarm) {
         return "memberID:%s alarm:%s "
                 .formatted(Long.toUnsignedString(alarm.member().value()), alarm.alarm());
@@ -76,9 +73,11 @@ final class AlarmCalls {
 
     private static RpcResult<AlarmResponse> reply(Outcome outcome) {
         return switch (outcome) {
-            case Outcome.Applied(ApplyResult.Alarmed(var alarms), _, _) -> RpcResult.ok(message(alarms));
+            case Outcome.Applied(ApplyResult.Alarmed(var alarms), _, _) ->
+                    RpcResult.ok(message(alarms));
             case Outcome.Applied(var other, _, _) ->
-                    throw new IllegalStateException("unexpected result of an alarm command: " + other);
+                    throw new IllegalStateException(
+                            "unexpected result of an alarm command: " + other);
             case Outcome.NotApplied(var reason) -> RpcResult.failed(EtcdError.of(reason));
             case Outcome.Unknown(var reason) -> RpcResult.failed(EtcdError.of(reason));
         };

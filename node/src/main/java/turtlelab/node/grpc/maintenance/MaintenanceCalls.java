@@ -73,7 +73,9 @@ public final class MaintenanceCalls {
                         refusal ->
                                 refusal.<RpcResult<MoveLeaderResponse>>map(
                                                 reason -> RpcResult.failed(EtcdError.of(reason)))
-                                        .orElse(RpcResult.ok(MoveLeaderResponse.getDefaultInstance())));
+                                        .orElse(
+                                                RpcResult.ok(
+                                                        MoveLeaderResponse.getDefaultInstance())));
     }
 
     public CompletableFuture<RpcResult<AlarmResponse>> alarm(AlarmRequest request) {
@@ -109,7 +111,8 @@ public final class MaintenanceCalls {
                         hash ->
                                 switch (hash) {
                                     case KvHash.Hashed hashed -> RpcResult.ok(message(hashed));
-                                    case KvHash.Refused(var rejection) -> RpcResult.refused(rejection);
+                                    case KvHash.Refused(var rejection) ->
+                                            RpcResult.refused(rejection);
                                 });
     }
 

@@ -20,7 +20,10 @@ import turtlelab.node.snapshot.SnapshotExport;
 import turtlelab.node.storage.StateSnapshotReader;
 
 /**
- * The Snapshot call, which streams this member's state as an etcd database in chunks, followed by their SHA-256. Works without a quorum and on learners. Each stream runs on a virtual thread, {@code snapshot-stream}, at the client's pace. A client that reads nothing for a minute times out, since the snapshot pins disk space.
+ * The Snapshot call, which streams this member's state as an etcd database in chunks, followed by
+ * their SHA-256. Works without a quorum and on learners. Each stream runs on a virtual thread,
+ * {@code snapshot-stream}, at the client's pace. A client that reads nothing for a minute times
+ * out, since the snapshot pins disk space.
  */
 public final class SnapshotStream implements StreamListener<SnapshotRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotStream.class);
@@ -35,15 +38,14 @@ public final class SnapshotStream implements StreamListener<SnapshotRequest> {
     private boolean started;
     private volatile boolean closed;
 
-    private SnapshotStream(Replica replica, Semaphore permits, ResponseSink<SnapshotResponse> sink) {
+    private SnapshotStream(
+            Replica replica, Semaphore permits, ResponseSink<SnapshotResponse> sink) {
         this.replica = replica;
         this.permits = permits;
         this.sink = sink;
     }
 
-    /**
- * Limits concurrent streams, since each holds some chunks in memory.
- */
+    /** Limits concurrent streams, since each holds some chunks in memory. */
     public static StreamServer<SnapshotRequest, SnapshotResponse> server(Replica replica) {
         var permits = new Semaphore(MAX_STREAMS, true);
         return (sink, _) -> new SnapshotStream(replica, permits, sink);
@@ -55,9 +57,7 @@ public final class SnapshotStream implements StreamListener<SnapshotRequest> {
         var _ = Thread.ofVirtual().name("snapshot-stream").start(this::runWithPermit);
     }
 
-    /**
- * The gateway treats a missing body as an empty request.
- */
+    /** The gateway treats a missing body as an empty request. */
     @Override
     public void halfClosed() {
         if (!started) {
@@ -77,7 +77,8 @@ public final class SnapshotStream implements StreamListener<SnapshotRequest> {
     }
 
     private void runWithPermit() {
-        if (!Uninterruptibles.tryAcquireUninterruptibly(permits, PERMIT_WAIT_SECONDS, TimeUnit.SECONDS)) {
+        if (!Uninterruptibles.tryAcquireUninterruptibly(
+                permits, PERMIT_WAIT_SECONDS, TimeUnit.SECONDS)) {
             sink.fail(EtcdError.TOO_MANY_REQUESTS);
             return;
         }
@@ -118,13 +119,10 @@ public final class SnapshotStream implements StreamListener<SnapshotRequest> {
             throw new ClosedChannelException();
         }
         var blob = UnsafeByteOperations.unsafeWrap(chunk);
-        sink.send(
-                SnapshotResponse.newBuilder().setRemainingBytes(remaining).setBlob(blob).build());
+        sink.send(SnapshotResponse.newBuilder().setRemainingBytes(remaining).setBlob(blob).build());
     }
 
-    /**
- * Returns false if the call has ended or timed out.
- */
+    /** Returns false if the call has ended or timed out. */
     private boolean awaitReady() throws InterruptedException {
         while (!closed && !sink.isReady()) {
             if (!woken.tryAcquire(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {

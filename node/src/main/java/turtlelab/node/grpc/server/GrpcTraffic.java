@@ -4,9 +4,7 @@ import io.grpc.Metadata;
 import io.grpc.ServerStreamTracer;
 import java.util.concurrent.atomic.LongAdder;
 
-/**
- * Counters of all gRPC message bytes received and sent since startup. Thread-safe.
- */
+/** Counters of all gRPC message bytes received and sent since startup. Thread-safe. */
 public final class GrpcTraffic extends ServerStreamTracer.Factory {
     private final LongAdder received = new LongAdder();
     private final LongAdder sent = new LongAdder();
@@ -23,9 +21,7 @@ public final class GrpcTraffic extends ServerStreamTracer.Factory {
                 }
             };
 
-    /**
- * All calls share one stateless tracer.
- */
+    /** All calls share one stateless tracer. */
     @Override
     public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
         return counting;

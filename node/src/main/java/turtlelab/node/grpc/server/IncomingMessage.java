@@ -9,21 +9,18 @@ import java.util.Objects;
 import turtlelab.node.grpc.EtcdError;
 
 /**
- * A parsed request or a parse error. An exception from the marshaller would end the call with a generic "application error"; this type lets the client get a specific one.
+ * A parsed request or a parse error. An exception from the marshaller would end the call with a
+ * generic "application error"; this type lets the client get a specific one.
  */
 sealed interface IncomingMessage<Q extends Message> {
     record Parsed<Q extends Message>(Q message) implements IncomingMessage<Q> {}
 
     record Unreadable<Q extends Message>(EtcdError error) implements IncomingMessage<Q> {}
 
-    /**
- * The recursion limit that protects the stack: several times the deepest valid transaction.
- */
+    /** The recursion limit that protects the stack: several times the deepest valid transaction. */
     int MAX_DEPTH = 1000;
 
-    /**
- * Wraps a method so that parse errors are delivered instead of thrown.
- */
+    /** Wraps a method so that parse errors are delivered instead of thrown. */
     static <Q extends Message, A> MethodDescriptor<IncomingMessage<Q>, A> of(
             MethodDescriptor<Q, A> method) {
         var prototype =
@@ -41,9 +38,7 @@ sealed interface IncomingMessage<Q extends Message> {
                 .build();
     }
 
-    /**
- * A marshaller that parses messages of one type.
- */
+    /** A marshaller that parses messages of one type. */
     record RequestMarshaller<Q extends Message>(Q prototype)
             implements MethodDescriptor.Marshaller<IncomingMessage<Q>> {
         @Override

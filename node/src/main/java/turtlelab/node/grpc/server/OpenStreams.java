@@ -6,7 +6,9 @@ import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.stream.ResponseSink;
 
 /**
- * A registry of open streaming calls. On shutdown it fails them, and any new ones, with an explicit error: clients then resume on another member, but give up on a stream that is just cut. Thread-safe.
+ * A registry of open streaming calls. On shutdown it fails them, and any new ones, with an explicit
+ * error: clients then resume on another member, but give up on a stream that is just cut.
+ * Thread-safe.
  */
 final class OpenStreams {
     private final Set<ResponseSink<?>> open = ConcurrentHashMap.newKeySet();
@@ -14,16 +16,13 @@ final class OpenStreams {
     private volatile boolean stopping;
 
     /**
- * 
- * @param maxStreams the number of open streams above which new ones are rejected
- */
+     * @param maxStreams the number of open streams above which new ones are rejected
+     */
     OpenStreams(int maxStreams) {
         this.maxStreams = maxStreams;
     }
 
-    /**
- * Registers a new call.
- */
+    /** Registers a new call. */
     void add(ResponseSink<?> call) {
         open.add(call);
         if (open.size() > maxStreams) {
@@ -34,16 +33,12 @@ final class OpenStreams {
         }
     }
 
-    /**
- * Removes a finished call.
- */
+    /** Removes a finished call. */
     void remove(ResponseSink<?> call) {
         open.remove(call);
     }
 
-    /**
- * Fails all current and future calls.
- */
+    /** Fails all current and future calls. */
     void stop() {
         stopping = true;
         open.forEach(call -> call.fail(EtcdError.STOPPED));

@@ -1,18 +1,14 @@
 package turtlelab.node.grpc.server;
 
 import org.jspecify.annotations.Nullable;
-import turtlelab.node.grpc.room.MemoryReservation;
+import turtlelab.node.grpc.MemoryReservation;
 
-/**
- * A holder that releases a response's memory when its call ends, even if the call ends first.
- */
+/** A holder that releases a response's memory when its call ends, even if the call ends first. */
 final class ReservationHolder {
     private @Nullable MemoryReservation held;
     private boolean released;
 
-    /**
- * Holds the reservation, or releases it if the call has ended.
- */
+    /** Holds the reservation, or releases it if the call has ended. */
     void hold(MemoryReservation reservation) {
         synchronized (this) {
             if (!released) {
@@ -23,9 +19,7 @@ final class ReservationHolder {
         reservation.close();
     }
 
-    /**
- * Releases the reservation, because the call has ended.
- */
+    /** Releases the reservation, because the call has ended. */
     void release() {
         MemoryReservation ended;
         synchronized (this) {

@@ -16,51 +16,45 @@ import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import turtlelab.node.base.HeapLimit;
-import turtlelab.node.front.EventLoops;
-import turtlelab.node.front.NettyHandoff;
-import turtlelab.node.front.ConnectionReceiver;
-import turtlelab.node.front.room.RequestBudget;
 import turtlelab.node.grpc.KeepalivePolicy;
 import turtlelab.node.grpc.Rpc;
 import turtlelab.node.grpc.V3Api;
-import turtlelab.node.grpc.arrival.AdmissionConfig;
-import turtlelab.node.grpc.arrival.AdmissionFlowController;
+import turtlelab.node.grpc.admission.AdmissionConfig;
+import turtlelab.node.grpc.admission.AdmissionFlowController;
 import turtlelab.node.grpc.auth.CredentialsInterceptor;
 import turtlelab.node.grpc.stream.StreamingRpc;
+import turtlelab.node.listener.ConnectionReceiver;
+import turtlelab.node.listener.EventLoops;
+import turtlelab.node.listener.NettyHandoff;
+import turtlelab.node.listener.admission.RequestBudget;
 import turtlelab.node.replica.Replica;
 
 /**
- * The gRPC server of the client port: grpc-netty on two event loops, fed by the connection multiplexer. Requests run on the event loops, since none of them ever blocks.
+ * The gRPC server of the client port: grpc-netty on two event loops, fed by the connection
+ * multiplexer. Requests run on the event loops, since none of them ever blocks.
  */
 public final class RpcServer implements AutoCloseable {
 
-    /**
- * The heap budget per streaming call: several times what an idle one uses.
- */
+    /** The heap budget per streaming call: several times what an idle one uses. */
     private static final int STREAM_BYTES = 16 * 1024;
 
-    /**
- * Large enough for any token. Each connection may hold this much outside any budget.
- */
+    /** Large enough for any token. Each connection may hold this much outside any budget. */
     private static final int METADATA_BYTES = 64 * 1024;
 
-    /**
- * A connection with more stream resets within {@link #RESETS_SECONDS} is closed.
- */
+    /** A connection with more stream resets within {@link #RESETS_SECONDS} is closed. */
     private static final int MAX_RESETS = 10_000;
 
     private static final int RESETS_SECONDS = 30;
     private static final long MAX_HEAP = 1L << 40;
     private static final int STOP_MILLIS = 150;
 
-    /**
- * Time to send the final status to thousands of streams; most servers stop at once.
- */
+    /** Time to send the final status to thousands of streams; most servers stop at once. */
     private static final int DRAIN_MILLIS = 400;
 
     /**
- * Library loggers, silenced so that client errors leave no stack traces in the log. Referenced here because a garbage-collected logger loses its level.
- */
+     * Library loggers, silenced so that client errors leave no stack traces in the log. Referenced
+     * here because a garbage-collected logger loses its level.
+     */
     private static final List<Logger> LIBRARY_LOGGERS =
             List.of(Logger.getLogger("io.grpc"), Logger.getLogger("io.netty"));
 
@@ -87,13 +81,16 @@ public final class RpcServer implements AutoCloseable {
     }
 
     /**
- * Starts serving the API and grpc.health.
- * @param admission the limits applied before a request is read
- */
-    public static RpcServer start(V3Api api, Replica replica, AdmissionConfig admission, KeepalivePolicy keepalive)
+     * Starts serving the API and grpc.health.
+     *
+     * @param admission the limits applied before a request is read
+     */
+    public static RpcServer start(
+            V3Api api, Replica replica, AdmissionConfig admission, KeepalivePolicy keepalive)
             throws IOException {
         LIBRARY_LOGGERS.forEach(logger -> logger.setLevel(Level.SEVERE));
-        var handoff = new NettyHandoff(channel -> AdmissionFlowController.install(channel, admission));
+        var handoff =
+                new NettyHandoff(channel -> AdmissionFlowController.install(channel, admission));
         var loops = new EventLoops("grpc");
         var builder =
                 NettyServerBuilder.forAddress(InetSocketAddress.createUnresolved("handoff", 0))
@@ -126,30 +123,22 @@ public final class RpcServer implements AutoCloseable {
         return new RpcServer(handoff, loops, server, streams, traffic, admission.budget());
     }
 
-    /**
- * The receiver for HTTP/2 connections from the multiplexer.
- */
+    /** The receiver for HTTP/2 connections from the multiplexer. */
     public ConnectionReceiver receiver() {
         return handoff;
     }
 
-    /**
- * The counters of bytes received and sent.
- */
+    /** The counters of bytes received and sent. */
     public GrpcTraffic traffic() {
         return traffic;
     }
 
-    /**
- * The request memory budget, shared with the port's other protocols.
- */
+    /** The request memory budget, shared with the port's other protocols. */
     public RequestBudget requests() {
         return requests;
     }
 
-    /**
- * Runs a short task periodically on an event loop, until this server closes.
- */
+    /** Runs a short task periodically on an event loop, until this server closes. */
     public void repeat(Duration period, Runnable task) {
         var nanos = period.toNanos();
         var _ = loops.scheduleAtFixedRate(task, nanos, nanos, TimeUnit.NANOSECONDS);

@@ -11,16 +11,19 @@ import turtlelab.node.grpc.stream.StreamListener;
 import turtlelab.node.grpc.stream.StreamingRpc;
 
 /**
- * A gRPC handler for one {@link StreamingRpc}, with no thread of its own: requests arrive on the connection's event loop, and any thread may send responses.
+ * A gRPC handler for one {@link StreamingRpc}, with no thread of its own: requests arrive on the
+ * connection's event loop, and any thread may send responses.
  */
-final class StreamHandler<Q extends Message, A> implements ServerCallHandler<IncomingMessage<Q>, A> {
+final class StreamHandler<Q extends Message, A>
+        implements ServerCallHandler<IncomingMessage<Q>, A> {
     private final StreamingRpc<Q, A> rpc;
     private final OpenStreams open;
 
     /**
- * Creates a handler.
- * @param open the registry of open calls
- */
+     * Creates a handler.
+     *
+     * @param open the registry of open calls
+     */
     StreamHandler(StreamingRpc<Q, A> rpc, OpenStreams open) {
         this.rpc = rpc;
         this.open = open;
@@ -35,9 +38,7 @@ final class StreamHandler<Q extends Message, A> implements ServerCallHandler<Inc
         return new CallListener<>(stream, () -> open.remove(stream));
     }
 
-    /**
- * The sink of a gRPC call. {@link StreamingRpc#open} ensures one calling thread at a time.
- */
+    /** The sink of a gRPC call. {@link StreamingRpc#open} ensures one calling thread at a time. */
     private static final class GrpcSink<A> implements ResponseSink<A> {
         private final ServerCall<?, A> call;
         private boolean headersSent;
@@ -85,7 +86,8 @@ final class StreamHandler<Q extends Message, A> implements ServerCallHandler<Inc
         }
     }
 
-    private static final class CallListener<Q extends Message> extends ServerCall.Listener<IncomingMessage<Q>> {
+    private static final class CallListener<Q extends Message>
+            extends ServerCall.Listener<IncomingMessage<Q>> {
         private final StreamListener<Q> stream;
         private final Runnable unregister;
 

@@ -7,13 +7,14 @@ import io.grpc.ServerCallHandler;
 import io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.grpc.EtcdError;
-import turtlelab.node.grpc.RpcResult;
 import turtlelab.node.grpc.Rpc;
+import turtlelab.node.grpc.RpcResult;
 import turtlelab.node.grpc.stream.RequireLeaderFilter;
 import turtlelab.node.replica.Replica;
 
 /**
- * A gRPC handler for one {@link Rpc}, with no thread of its own: the request is handled on the connection's event loop, and the thread that completes the future sends the response.
+ * A gRPC handler for one {@link Rpc}, with no thread of its own: the request is handled on the
+ * connection's event loop, and the thread that completes the future sends the response.
  */
 final class UnaryHandler<Q extends Message, A extends Message>
         implements ServerCallHandler<IncomingMessage<Q>, A> {
@@ -28,7 +29,8 @@ final class UnaryHandler<Q extends Message, A extends Message>
     @Override
     public ServerCall.Listener<IncomingMessage<Q>> startCall(
             ServerCall<IncomingMessage<Q>, A> call, Metadata headers) {
-        if ("true".equals(headers.get(RequireLeaderFilter.HEADER)) && !replica.status().hasLeader()) {
+        if ("true".equals(headers.get(RequireLeaderFilter.HEADER))
+                && !replica.status().hasLeader()) {
             call.close(EtcdError.NO_LEADER.status(), new Metadata());
             return new ServerCall.Listener<>() {};
         }
@@ -91,9 +93,7 @@ final class UnaryHandler<Q extends Message, A extends Message>
             respond(call, rpcResult);
         }
 
-        /**
- * The response has been fully sent.
- */
+        /** The response has been fully sent. */
         @Override
         public void onComplete() {
             reservation.release();

@@ -6,11 +6,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.RpcResult;
 import turtlelab.node.grpc.auth.AuthenticatedCall;
-import turtlelab.node.replica.upkeep.CorruptionGate;
+import turtlelab.node.replica.maintenance.CorruptionGate;
 import turtlelab.node.state.auth.AuthInfo;
 
 /**
- * A filter that fails calls with etcd's "corrupt cluster" error while this member's data is known to be corrupt. After a start, calls wait for the initial check.
+ * A filter that fails calls with etcd's "corrupt cluster" error while this member's data is known
+ * to be corrupt. After a start, calls wait for the initial check.
  */
 public final class CorruptionFilter {
 
@@ -21,9 +22,7 @@ public final class CorruptionFilter {
         this.gate = gate;
     }
 
-    /**
- * Applies this filter to a unary call.
- */
+    /** Applies this filter to a unary call. */
     public <Q, A> AuthenticatedCall<Q, A> wrapUnary(AuthenticatedCall<Q, A> call) {
         return (request, auth) ->
                 gate.isPending()
@@ -38,9 +37,7 @@ public final class CorruptionFilter {
                 : call.handle(request, auth);
     }
 
-    /**
- * Applies this filter to a stream.
- */
+    /** Applies this filter to a stream. */
     public <Q, A> StreamServer<Q, A> wrap(StreamServer<Q, A> server) {
         return (sink, headers) -> {
             var listener = new DeferredStreamListener<Q>(() -> streams.remove(sink));
@@ -55,8 +52,7 @@ public final class CorruptionFilter {
                     };
             if (gate.isPending()) {
                 var _ =
-                        gate
-                                .settled()
+                        gate.settled()
                                 .thenRun(opening)
                                 .exceptionally(bug -> DeferredStreamListener.fail(sink, bug));
             } else {
@@ -66,9 +62,7 @@ public final class CorruptionFilter {
         };
     }
 
-    /**
- * Fails streams opened before corruption was detected. Called periodically by one thread.
- */
+    /** Fails streams opened before corruption was detected. Called periodically by one thread. */
     public void tick() {
         if (gate.isCorrupt()) {
             streams.forEach(sink -> sink.fail(EtcdError.CORRUPT));

@@ -8,7 +8,8 @@ import org.slf4j.LoggerFactory;
 import turtlelab.node.grpc.EtcdError;
 
 /**
- * A stream listener that buffers events until its delegate is set. The buffer is small: only the first request, since later ones must be requested, and the end of the call.
+ * A stream listener that buffers events until its delegate is set. The buffer is small: only the
+ * first request, since later ones must be requested, and the end of the call.
  */
 public final class DeferredStreamListener<Q> implements StreamListener<Q> {
     private final Runnable onClose;
@@ -16,16 +17,13 @@ public final class DeferredStreamListener<Q> implements StreamListener<Q> {
     private @Nullable StreamListener<Q> delegate;
 
     /**
- * 
- * @param onClose called when the call closes
- */
+     * @param onClose called when the call closes
+     */
     public DeferredStreamListener(Runnable onClose) {
         this.onClose = onClose;
     }
 
-    /**
- * Sets the delegate and replays the buffered events.
- */
+    /** Sets the delegate and replays the buffered events. */
     public synchronized void begin(StreamListener<Q> opened) {
         delegate = opened;
         buffered.forEach(event -> event.accept(opened));
@@ -73,11 +71,10 @@ public final class DeferredStreamListener<Q> implements StreamListener<Q> {
         return delegate;
     }
 
-    /**
- * Fails a call whose delegate could not be opened.
- */
+    /** Fails a call whose delegate could not be opened. */
     public static @Nullable Void fail(ResponseSink<?> sink, Throwable bug) {
-        LoggerFactory.getLogger(DeferredStreamListener.class).error("a stream could not be opened", bug);
+        LoggerFactory.getLogger(DeferredStreamListener.class)
+                .error("a stream could not be opened", bug);
         sink.fail(EtcdError.INTERNAL);
         return null;
     }

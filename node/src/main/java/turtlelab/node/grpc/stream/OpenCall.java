@@ -8,7 +8,9 @@ import turtlelab.node.grpc.CallCounter;
 import turtlelab.node.grpc.EtcdError;
 
 /**
- * An open streaming call, between its transport and its server. It enforces the contracts of {@link ResponseSink} and {@link StreamListener}: sends are serialized, nothing is sent after the end, the end is reported and counted once, and an exception fails the call instead of the transport.
+ * An open streaming call, between its transport and its server. It enforces the contracts of {@link
+ * ResponseSink} and {@link StreamListener}: sends are serialized, nothing is sent after the end,
+ * the end is reported and counted once, and an exception fails the call instead of the transport.
  */
 public final class OpenCall<Q, A> implements StreamListener<Q>, ResponseSink<A> {
     private static final Logger LOG = LoggerFactory.getLogger(OpenCall.class);

@@ -7,12 +7,11 @@ import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.replica.Replica;
 
 /**
- * A filter for streams that sent {@code hasleader: true}. As in etcd, such a stream is rejected if there is no leader, and failed after three election timeouts without one.
+ * A filter for streams that sent {@code hasleader: true}. As in etcd, such a stream is rejected if
+ * there is no leader, and failed after three election timeouts without one.
  */
 public final class RequireLeaderFilter {
-    /**
- * The header by which a client asks to fail instead of waiting for a leader.
- */
+    /** The header by which a client asks to fail instead of waiting for a leader. */
     public static final Metadata.Key<String> HEADER =
             Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -26,9 +25,7 @@ public final class RequireLeaderFilter {
         this.replica = replica;
     }
 
-    /**
- * Applies this filter to a stream.
- */
+    /** Applies this filter to a stream. */
     public <Q, A> StreamServer<Q, A> wrap(StreamServer<Q, A> server) {
         return (sink, headers) -> {
             if (!"true".equals(headers.get(HEADER))) {
@@ -51,7 +48,8 @@ public final class RequireLeaderFilter {
         }
     }
 
-    private <Q> StreamListener<Q> unregisterOnClose(ResponseSink<?> sink, StreamListener<Q> server) {
+    private <Q> StreamListener<Q> unregisterOnClose(
+            ResponseSink<?> sink, StreamListener<Q> server) {
         return new StreamListener<>() {
             @Override
             public void request(Q request) {

@@ -2,9 +2,7 @@ package turtlelab.node.grpc.stream;
 
 import io.grpc.Metadata;
 
-/**
- * A handler that opens streaming calls.
- */
+/** A handler that opens streaming calls. */
 @FunctionalInterface
 public interface StreamServer<Q, A> {
     /**

@@ -8,6 +8,7 @@ import turtlelab.node.grpc.CallCounter;
 
 /**
  * A streaming call of the v3 API, defined once for gRPC, the gateway and metrics.
+ *
  * @param method names, message types, and whether the client may send many requests
  * @param path the JSON gateway's path below {@code /v3}, such as {@code /watch}
  * @param toMessage converts a response to etcd's message, for the gateway
@@ -19,9 +20,7 @@ public record StreamingRpc<Q extends Message, A>(
         Function<A, ? extends Message> toMessage,
         CallCounter counter) {
 
-    /**
- * A call whose responses are etcd's protobuf messages.
- */
+    /** A call whose responses are etcd's protobuf messages. */
     public static <Q extends Message, A extends Message> StreamingRpc<Q, A> of(
             MethodDescriptor<Q, A> method, String path, StreamServer<Q, A> server) {
         return new StreamingRpc<>(method, path, server, Function.identity(), new CallCounter());
@@ -38,8 +37,9 @@ public record StreamingRpc<Q extends Message, A>(
     }
 
     /**
- * Opens and counts a call. Server exceptions become internal errors, and nothing reaches the transport after the end.
- */
+     * Opens and counts a call. Server exceptions become internal errors, and nothing reaches the
+     * transport after the end.
+     */
     public OpenCall<Q, A> open(ResponseSink<A> transport, Metadata headers) {
         counter.start();
         var call = new OpenCall<Q, A>(method.getFullMethodName(), transport, counter);

@@ -1,6 +1,4 @@
-/**
- * Streaming calls, independent of their transport (gRPC, chunked JSON or WebSocket).
- */
+/** Streaming calls, independent of their transport (gRPC, chunked JSON or WebSocket). */
 @NullMarked
 package turtlelab.node.grpc.stream;
 

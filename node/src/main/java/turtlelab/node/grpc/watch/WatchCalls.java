@@ -15,18 +15,16 @@ import turtlelab.node.grpc.auth.AuthGuard;
 import turtlelab.node.grpc.stream.ResponseSink;
 import turtlelab.node.grpc.stream.StreamListener;
 import turtlelab.node.state.auth.RequiredPermission;
-import turtlelab.node.state.kv.KeyRange;
+import turtlelab.node.state.mvcc.KeyRange;
+import turtlelab.node.watch.WatchClient;
+import turtlelab.node.watch.WatchHub;
+import turtlelab.node.watch.WatchStream;
 import turtlelab.node.watch.WatchStreamRequest;
 import turtlelab.node.watch.WatchStreamResponse;
-import turtlelab.node.watch.WatchClient;
-import turtlelab.node.watch.WatchStream;
-import turtlelab.node.watch.WatchHub;
 
 /** etcd's Watch service: one call is a stream of many watches. */
 public final class WatchCalls {
-    /**
- * The number of requests that may be outstanding on a stream.
- */
+    /** The number of requests that may be outstanding on a stream. */
     private static final int REQUEST_WINDOW = 16;
 
     private static final int WATCH_ID_FIELD = 7;
@@ -38,18 +36,17 @@ public final class WatchCalls {
     private final WatchWriter writer;
 
     /**
- * Creates the service.
- * @param fragmentBytes the size above which a response is fragmented, if the client allows it
- */
+     * Creates the service.
+     *
+     * @param fragmentBytes the size above which a response is fragmented, if the client allows it
+     */
     public WatchCalls(AuthGuard guard, WatchHub watchHub, int fragmentBytes) {
         this.guard = guard;
         this.watchHub = watchHub;
         this.writer = new WatchWriter(new ResponseHeaders(guard.replica()), fragmentBytes);
     }
 
-    /**
- * etcd's Watch method, with pre-encoded responses.
- */
+    /** etcd's Watch method, with pre-encoded responses. */
     public static MethodDescriptor<WatchRequest, WatchReply> method() {
         var original = WatchGrpc.getWatchMethod();
         return original.toBuilder(original.getRequestMarshaller(), WatchReply.MARSHALLER).build();
@@ -61,14 +58,14 @@ public final class WatchCalls {
         return new Listener(watchHub.open(new Client(sink)), it -> authorize(it, headers));
     }
 
-    /**
- * Checks permission only on creation, as etcd does: a watch outlives a revoked permission.
- */
+    /** Checks permission only on creation, as etcd does: a watch outlives a revoked permission. */
     private WatchStreamRequest authorize(WatchStreamRequest.Create create, Metadata headers) {
         return guard.replica()
                 .state()
                 .authorizer()
-                .rejection(guard.authenticate(headers), RequiredPermission.reading(List.of(create.range())))
+                .rejection(
+                        guard.authenticate(headers),
+                        RequiredPermission.reading(List.of(create.range())))
                 .<WatchStreamRequest>map(WatchStreamRequest.Forbidden::new)
                 .orElse(create);
     }
@@ -96,10 +93,9 @@ public final class WatchCalls {
         }
     }
 
-    /**
- * The listener of a watch stream. As in etcd, events continue after a half-close.
- */
-    private record Listener(WatchStream stream, Function<WatchStreamRequest.Create, WatchStreamRequest> authorizer)
+    /** The listener of a watch stream. As in etcd, events continue after a half-close. */
+    private record Listener(
+            WatchStream stream, Function<WatchStreamRequest.Create, WatchStreamRequest> authorizer)
             implements StreamListener<WatchRequest> {
         @Override
         public void request(WatchRequest request) {
@@ -107,7 +103,8 @@ public final class WatchCalls {
                     switch (request.getRequestUnionCase()) {
                         case CREATE_REQUEST -> authorizer.apply(create(request.getCreateRequest()));
                         case CANCEL_REQUEST ->
-                                new WatchStreamRequest.Cancel(request.getCancelRequest().getWatchId());
+                                new WatchStreamRequest.Cancel(
+                                        request.getCancelRequest().getWatchId());
                         case PROGRESS_REQUEST -> new WatchStreamRequest.Progress();
                         case REQUESTUNION_NOT_SET -> new WatchStreamRequest.Empty();
                     });

@@ -13,15 +13,15 @@ import java.util.Arrays;
 import java.util.Objects;
 
 /**
- * A pre-encoded WatchResponse. Watches that get the same events share the bytes, and only the watch ID is appended, since protobuf accepts fields in any order.
+ * A pre-encoded WatchResponse. Watches that get the same events share the bytes, and only the watch
+ * ID is appended, since protobuf accepts fields in any order.
+ *
  * @param shared the message without the ID; must not be modified
  * @param watchId 0 is not written, as in any proto3 message
  */
 @SuppressWarnings("ArrayRecordComponent") // Shared by thousands of watches, so never copied.
 public record WatchReply(byte[] shared, long watchId) {
-    /**
- * The marshaller that writes replies into gRPC frames.
- */
+    /** The marshaller that writes replies into gRPC frames. */
     static final MethodDescriptor.Marshaller<WatchReply> MARSHALLER =
             new MethodDescriptor.Marshaller<>() {
                 @Override
@@ -41,9 +41,7 @@ public record WatchReply(byte[] shared, long watchId) {
         return new WatchReply(message.toByteArray(), 0);
     }
 
-    /**
- * Decodes the reply into etcd's message, for the JSON gateway.
- */
+    /** Decodes the reply into etcd's message, for the JSON gateway. */
     public WatchResponse toMessage() {
         try {
             return WatchResponse.newBuilder().mergeFrom(shared).setWatchId(id()).build();
@@ -84,9 +82,7 @@ public record WatchReply(byte[] shared, long watchId) {
         return Objects.hash(Arrays.hashCode(shared), watchId);
     }
 
-    /**
- * A stream over two concatenated arrays.
- */
+    /** A stream over two concatenated arrays. */
     private static final class ConcatStream extends InputStream implements KnownLength, Drainable {
         private final byte[] first;
         private final byte[] second;

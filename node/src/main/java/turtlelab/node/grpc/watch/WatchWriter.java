@@ -11,13 +11,11 @@ import java.util.List;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.ResponseHeaders;
 import turtlelab.node.grpc.ResponseMapper;
-import turtlelab.node.state.kv.KvView.Event;
+import turtlelab.node.state.mvcc.KvView.Event;
 import turtlelab.node.watch.EventBatch;
 import turtlelab.node.watch.WatchStreamResponse;
 
-/**
- * An encoder of watch responses as etcd's messages.
- */
+/** An encoder of watch responses as etcd's messages. */
 final class WatchWriter {
     /** {@code fragment = true}, which the library's older messages lack. */
     private static final UnknownFieldSet FRAGMENT_FLAG =
@@ -31,9 +29,10 @@ final class WatchWriter {
     private final int fragmentBytes;
 
     /**
- * Creates a writer.
- * @param fragmentBytes the size above which a response is fragmented, if the watch allows it
- */
+     * Creates a writer.
+     *
+     * @param fragmentBytes the size above which a response is fragmented, if the watch allows it
+     */
     WatchWriter(ResponseHeaders headers, int fragmentBytes) {
         this.headers = headers;
         this.fragmentBytes = fragmentBytes;
@@ -42,13 +41,16 @@ final class WatchWriter {
     /** One reply, or several where a large one is split. */
     List<WatchReply> write(WatchStreamResponse response) {
         return switch (response) {
-            case WatchStreamResponse.Events(var id, var batch, var fragment) -> events(id, batch, fragment);
+            case WatchStreamResponse.Events(var id, var batch, var fragment) ->
+                    events(id, batch, fragment);
             case WatchStreamResponse.Created(var id, var revision) ->
                     one(at(revision).setWatchId(id).setCreated(true));
-            case WatchStreamResponse.Refused(var reason, var revision) -> refused(text(reason), revision);
+            case WatchStreamResponse.Refused(var reason, var revision) ->
+                    refused(text(reason), revision);
             case WatchStreamResponse.Forbidden(var why, var revision) ->
                     refused(text(EtcdError.of(why)), revision);
-            case WatchStreamResponse.Progress(var id, var revision) -> one(at(revision).setWatchId(id));
+            case WatchStreamResponse.Progress(var id, var revision) ->
+                    one(at(revision).setWatchId(id));
             case WatchStreamResponse.Canceled(var id, var revision) ->
                     one(at(revision).setWatchId(id).setCanceled(true));
             case WatchStreamResponse.Compacted(var id, var revision) ->
@@ -65,8 +67,9 @@ final class WatchWriter {
     }
 
     /**
- * Measures and then encodes one event at a time: a single revision may fill most of the heap, so it must not also be held as protobuf messages.
- */
+     * Measures and then encodes one event at a time: a single revision may fill most of the heap,
+     * so it must not also be held as protobuf messages.
+     */
     private byte[] encode(EventBatch batch) {
         var head = at(batch.revision()).build();
         var size = head.getSerializedSize();
@@ -95,7 +98,9 @@ final class WatchWriter {
         for (var event : batch.events()) {
             var message = event(event);
             if (part.getEventsCount() > 0 && size + message.getSerializedSize() > fragmentBytes) {
-                replies.add(new WatchReply(part.setUnknownFields(FRAGMENT_FLAG).build().toByteArray(), id));
+                replies.add(
+                        new WatchReply(
+                                part.setUnknownFields(FRAGMENT_FLAG).build().toByteArray(), id));
                 part = at(batch.revision());
                 size = part.build().getSerializedSize();
             }

@@ -1,6 +1,4 @@
-/**
- * etcd's Watch service: maps its messages to and from watch streams, encoding each event once.
- */
+/** etcd's Watch service: maps its messages to and from watch streams, encoding each event once. */
 @NullMarked
 package turtlelab.node.grpc.watch;
 

@@ -6,7 +6,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * A converter of HTTP headers to gRPC metadata. Like etcd's gateway, it forwards {@code Grpc-Metadata-X} as {@code x}, and {@code Authorization}.
+ * A converter of HTTP headers to gRPC metadata. Like etcd's gateway, it forwards {@code
+ * Grpc-Metadata-X} as {@code x}, and {@code Authorization}.
  */
 final class GrpcHeaders {
     private static final String PREFIX = "grpc-metadata-";

@@ -5,13 +5,9 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A parser for the {@code Grpc-Timeout} header: a number and one of the units H, M, S, m, u, n.
- */
+/** A parser for the {@code Grpc-Timeout} header: a number and one of the units H, M, S, m, u, n. */
 final class GrpcTimeout {
-    /**
- * A shorter timeout expires before the call starts.
- */
+    /** A shorter timeout expires before the call starts. */
     static final long MIN_NANOS = 1_000;
 
     static final String HEADER = "grpc-timeout";
@@ -19,9 +15,10 @@ final class GrpcTimeout {
     private GrpcTimeout() {}
 
     /**
- * The timeout in nanoseconds; empty if there is none.
- * @throws BadJsonException with the error text of etcd's gateway
- */
+     * The timeout in nanoseconds; empty if there is none.
+     *
+     * @throws BadJsonException with the error text of etcd's gateway
+     */
     static OptionalLong nanos(Map<String, String> headers) throws BadJsonException {
         for (var header : headers.entrySet()) {
             if (header.getKey().equalsIgnoreCase(HEADER)) {
@@ -32,9 +29,10 @@ final class GrpcTimeout {
     }
 
     /**
- * As {@link #nanos(Map)}.
- * @param header null if absent
- */
+     * As {@link #nanos(Map)}.
+     *
+     * @param header null if absent
+     */
     static OptionalLong nanos(@Nullable String header) throws BadJsonException {
         return header == null || header.isEmpty()
                 ? OptionalLong.empty()

@@ -4,9 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 
-/**
- * A parser for bytes fields that accepts what Go does: base64 text or an array of byte values.
- */
+/** A parser for bytes fields that accepts what Go does: base64 text or an array of byte values. */
 final class JsonBytes {
     private static final String GO_BYTE = "uint8";
 

@@ -20,30 +20,27 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import turtlelab.node.grpc.EtcdError;
-import turtlelab.node.grpc.RpcResult;
+import turtlelab.node.grpc.MemoryReservation;
 import turtlelab.node.grpc.RequestLimits;
 import turtlelab.node.grpc.Rpc;
+import turtlelab.node.grpc.RpcResult;
 import turtlelab.node.grpc.V3Api;
-import turtlelab.node.grpc.room.MemoryReservation;
 import turtlelab.node.http.GoHttpErrors;
-import turtlelab.node.http.gateway.socket.JsonResponseWriter;
-import turtlelab.node.http.gateway.socket.WebSocketCall;
-import turtlelab.node.http.gateway.socket.WebSocketRoutes;
+import turtlelab.node.http.gateway.websocket.JsonResponseWriter;
+import turtlelab.node.http.gateway.websocket.WebSocketCall;
+import turtlelab.node.http.gateway.websocket.WebSocketRoutes;
 
 /**
- * The JSON gateway: the v3 gRPC calls over HTTP, under every prefix that etcd releases have used. Requests block on virtual threads, with a timeout.
+ * The JSON gateway: the v3 gRPC calls over HTTP, under every prefix that etcd releases have used.
+ * Requests block on virtual threads, with a timeout.
  */
 public final class JsonGateway {
-    /**
- * Responses of more bytes are written directly instead of being buffered.
- */
+    /** Responses of more bytes are written directly instead of being buffered. */
     private static final int MAX_BUFFERED = 64 * 1024;
 
     private static final List<String> PREFIXES = List.of("/v3", "/v3beta", "/v3alpha");
 
-    /**
- * Lease calls that etcd also serves under their 3.1 paths.
- */
+    /** Lease calls that etcd also serves under their 3.1 paths. */
     private static final Set<String> ALSO_BELOW_KV =
             Set.of("/lease/revoke", "/lease/timetolive", "/lease/leases");
 
@@ -54,11 +51,13 @@ public final class JsonGateway {
     private final Set<String> streams = new HashSet<>();
 
     /**
- * Creates the gateway.
- * @param timeout the response timeout; longer than the replica's own deadline
- * @param methods all HTTP methods
- */
-    public JsonGateway(V3Api api, RequestLimits limits, Duration timeout, List<HandlerType> methods) {
+     * Creates the gateway.
+     *
+     * @param timeout the response timeout; longer than the replica's own deadline
+     * @param methods all HTTP methods
+     */
+    public JsonGateway(
+            V3Api api, RequestLimits limits, Duration timeout, List<HandlerType> methods) {
         this.api = api;
         this.limits = limits;
         this.timeout = timeout;
@@ -69,8 +68,9 @@ public final class JsonGateway {
     }
 
     /**
- * Registers one route per prefix and method. Routes per call would number a thousand, take a tenth of the startup time and be searched linearly for each request.
- */
+     * Registers one route per prefix and method. Routes per call would number a thousand, take a
+     * tenth of the startup time and be searched linearly for each request.
+     */
     public void addTo(RoutesConfig routes) {
         var calls = calls();
         for (var prefix : PREFIXES) {
@@ -80,9 +80,7 @@ public final class JsonGateway {
         }
     }
 
-    /**
- * The handlers by path. As in etcd, a trailing slash does not match.
- */
+    /** The handlers by path. As in etcd, a trailing slash does not match. */
     private Map<String, Handler> calls() {
         var calls = new HashMap<String, Handler>();
         for (var prefix : PREFIXES) {
@@ -111,9 +109,7 @@ public final class JsonGateway {
         }
     }
 
-    /**
- * Registers the same calls for WebSocket clients.
- */
+    /** Registers the same calls for WebSocket clients. */
     public void addTo(JettyConfig jetty) {
         var sockets = new WebSocketRoutes(RequestStream.MAX_REQUEST_BYTES);
         for (var prefix : PREFIXES) {
@@ -130,9 +126,7 @@ public final class JsonGateway {
         jetty.modifyServletContextHandler(sockets::addTo);
     }
 
-    /**
- * Responds to the first request only.
- */
+    /** Responds to the first request only. */
     private <Q extends Message, A extends Message> WebSocketCall once(Rpc<Q, A> call) {
         return (body, headers, responses) -> {
             try {
@@ -146,7 +140,8 @@ public final class JsonGateway {
         };
     }
 
-    private static <A extends Message> void respond(JsonResponseWriter responses, RpcResult<A> rpcResult)
+    private static <A extends Message> void respond(
+            JsonResponseWriter responses, RpcResult<A> rpcResult)
             throws IOException, InterruptedException {
         switch (rpcResult) {
             case RpcResult.Ok<A>(var message, var reservation) -> {
@@ -168,9 +163,7 @@ public final class JsonGateway {
         responses.fail(JsonResponse.httpStatus(code), JsonResponse.error(code, text));
     }
 
-    /**
- * Whether a path is a streaming call, whose body may last hours and is read incrementally.
- */
+    /** Whether a path is a streaming call, whose body may last hours and is read incrementally. */
     public boolean isStream(String path) {
         return streams.contains(path);
     }
@@ -197,9 +190,10 @@ public final class JsonGateway {
     }
 
     /**
- * Invokes the call and waits for its reply.
- * @param limit the client's timeout in nanoseconds, capped at the gateway's
- */
+     * Invokes the call and waits for its reply.
+     *
+     * @param limit the client's timeout in nanoseconds, capped at the gateway's
+     */
     private <Q extends Message, A extends Message> RpcResult<A> await(
             Rpc<Q, A> call, Q message, Map<String, String> headers, OptionalLong limit)
             throws InterruptedException {
@@ -231,7 +225,8 @@ public final class JsonGateway {
         }
     }
 
-    private static void writeResponse(Context request, Message message, MemoryReservation reservation) throws IOException {
+    private static void writeResponse(
+            Context request, Message message, MemoryReservation reservation) throws IOException {
         if (!tryReserveForText(message, reservation)) {
             var full = EtcdError.ANSWER_TOO_LARGE;
             fail(request, full.code(), full.text());
@@ -248,9 +243,7 @@ public final class JsonGateway {
         }
     }
 
-    /**
- * The JSON text is in memory twice, and is a third longer than the message.
- */
+    /** The JSON text is in memory twice, and is a third longer than the message. */
     private static boolean tryReserveForText(Message message, MemoryReservation reservation) {
         return reservation.tryReserve(2L * message.getSerializedSize());
     }

@@ -5,9 +5,7 @@ import com.fasterxml.jackson.databind.node.BooleanNode;
 import java.math.BigInteger;
 import java.util.regex.Pattern;
 
-/**
- * A parser for integers, optionally quoted, within the range of a Go type.
- */
+/** A parser for integers, optionally quoted, within the range of a Go type. */
 final class JsonNumber {
     private static final Pattern NUMBER =
             Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?([eE][+-]?\\d+)?");
@@ -24,9 +22,10 @@ final class JsonNumber {
     }
 
     /**
- * The same for a named Go type.
- * @param typeName the type name in error messages
- */
+     * The same for a named Go type.
+     *
+     * @param typeName the type name in error messages
+     */
     static BigInteger read(JsonNode value, String goType, String typeName) throws BadJsonException {
         if (!value.isTextual() && !value.isNumber()) {
             throw JsonRequest.mismatch(value, typeName);
@@ -34,7 +33,10 @@ final class JsonNumber {
         var digits = value.isTextual() ? unquoted(value.textValue(), typeName) : value.asText();
         if (!digits.matches("-?\\d{1,20}") || !fits(new BigInteger(digits), goType)) {
             throw new BadJsonException(
-                    "json: cannot unmarshal number " + digits + " into Go value of type " + typeName);
+                    "json: cannot unmarshal number "
+                            + digits
+                            + " into Go value of type "
+                            + typeName);
         }
         return new BigInteger(digits);
     }
@@ -46,9 +48,7 @@ final class JsonNumber {
                 : number.bitLength() < bits;
     }
 
-    /**
- * Go parses the quoted text as a JSON value.
- */
+    /** Go parses the quoted text as a JSON value. */
     private static String unquoted(String quoted, String typeName) throws BadJsonException {
         var text = quoted.replaceAll("^[ \t\r\n]+|[ \t\r\n]+$", "");
         if (text.isEmpty()) {

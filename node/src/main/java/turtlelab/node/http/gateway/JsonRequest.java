@@ -15,7 +15,11 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A parser for gateway requests that accepts exactly what etcd does: names in either case style (camel case wins if both are present), numbers as numbers or text, enums by name or number, bytes in standard padded base64 or as an array. Unknown fields and anything after the first value are ignored; an empty body is an empty message. Protobuf's own parser accepts more (URL-safe base64) and lacks the lease comparison.
+ * A parser for gateway requests that accepts exactly what etcd does: names in either case style
+ * (camel case wins if both are present), numbers as numbers or text, enums by name or number, bytes
+ * in standard padded base64 or as an array. Unknown fields and anything after the first value are
+ * ignored; an empty body is an empty message. Protobuf's own parser accepts more (URL-safe base64)
+ * and lacks the lease comparison.
  */
 final class JsonRequest {
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -23,15 +27,15 @@ final class JsonRequest {
     private JsonRequest() {}
 
     /** Reads a body into a message of the method's request type. */
-    static <Q extends Message> Q read(byte[] body, MethodDescriptor<Q, ?> method) throws BadJsonException {
+    static <Q extends Message> Q read(byte[] body, MethodDescriptor<Q, ?> method)
+            throws BadJsonException {
         return read(tree(body), method);
     }
 
-    /**
- * Converts parsed JSON to a message of the method's request type.
- */
+    /** Converts parsed JSON to a message of the method's request type. */
     @SuppressWarnings("unchecked") // A prototype builds messages of its own type.
-    static <Q extends Message> Q read(JsonNode node, MethodDescriptor<Q, ?> method) throws BadJsonException {
+    static <Q extends Message> Q read(JsonNode node, MethodDescriptor<Q, ?> method)
+            throws BadJsonException {
         var marshaller = (MethodDescriptor.PrototypeMarshaller<Q>) method.getRequestMarshaller();
         var prototype = marshaller.getMessagePrototype();
         if (prototype == null) {
@@ -75,9 +79,7 @@ final class JsonRequest {
         }
     }
 
-    /**
- * Whether the field is also present under its camel case name, which wins.
- */
+    /** Whether the field is also present under its camel case name, which wins. */
     private static boolean isOverridden(
             @Nullable FieldDescriptor field, String name, JsonNode object) {
         return field != null
@@ -114,9 +116,7 @@ final class JsonRequest {
         }
     }
 
-    /**
- * Go's value for a null array element. For a message, Go's value crashes the process.
- */
+    /** Go's value for a null array element. For a message, Go's value crashes the process. */
     private static Object zeroValue(Message.Builder parent, FieldDescriptor field) {
         return switch (field.getJavaType()) {
             case MESSAGE -> parent.newBuilderForField(field).build();
@@ -189,6 +189,7 @@ final class JsonRequest {
                     case NUMBER -> "number";
                     case STRING, BINARY, MISSING, NULL -> "string";
                 };
-        return new BadJsonException("json: cannot unmarshal " + kind + " into Go value of type " + goType);
+        return new BadJsonException(
+                "json: cannot unmarshal " + kind + " into Go value of type " + goType);
     }
 }

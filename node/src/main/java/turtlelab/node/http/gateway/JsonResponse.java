@@ -9,9 +9,7 @@ import io.grpc.Status;
 import org.eclipse.jetty.http.HttpStatus;
 import turtlelab.node.grpc.EtcdError;
 
-/**
- * A serializer of gateway responses in etcd's format.
- */
+/** A serializer of gateway responses in etcd's format. */
 final class JsonResponse {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final JsonFormat.Printer PRINTER =
@@ -21,9 +19,7 @@ final class JsonResponse {
 
     private JsonResponse() {}
 
-    /**
- * The response of a unary call.
- */
+    /** The response of a unary call. */
     static String of(Message message) {
         try {
             return NewerEnumValues.withNames(message, PRINTER.print(message));
@@ -32,9 +28,7 @@ final class JsonResponse {
         }
     }
 
-    /**
- * One response of a stream.
- */
+    /** One response of a stream. */
     static String line(Message message) {
         return "{\"result\":" + withFragment(message, of(message)) + "}\n";
     }
@@ -47,9 +41,7 @@ final class JsonResponse {
                 : json;
     }
 
-    /**
- * The error response of a unary call.
- */
+    /** The error response of a unary call. */
     static String error(Status.Code code, String text) {
         var body = JSON.createObjectNode();
         body.put("error", text).put("message", text).put("code", code.value());

@@ -16,17 +16,16 @@ import org.slf4j.LoggerFactory;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.stream.StreamListener;
 import turtlelab.node.grpc.stream.StreamingRpc;
-import turtlelab.node.http.gateway.socket.JsonResponseWriter;
+import turtlelab.node.http.gateway.websocket.JsonResponseWriter;
 
 /**
- * A streaming call in JSON, independent of the transport. One virtual thread writes and another reads; the socket provides backpressure in both directions.
+ * A streaming call in JSON, independent of the transport. One virtual thread writes and another
+ * reads; the socket provides backpressure in both directions.
  */
 final class JsonStreamCall<Q extends Message, A> {
     private static final Logger LOG = LoggerFactory.getLogger(JsonStreamCall.class);
 
-    /**
- * How often an idle stream checks whether its client is still connected.
- */
+    /** How often an idle stream checks whether its client is still connected. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private final StreamingRpc<Q, A> rpc;
@@ -39,16 +38,12 @@ final class JsonStreamCall<Q extends Message, A> {
         this.isOneBody = isOneBody;
     }
 
-    /**
- * A call whose requests arrive in one body. For a unary call the whole body is the request.
- */
+    /** A call whose requests arrive in one body. For a unary call the whole body is the request. */
     static <Q extends Message, A> JsonStreamCall<Q, A> ofBody(StreamingRpc<Q, A> rpc) {
         return new JsonStreamCall<>(rpc, true);
     }
 
-    /**
- * A call whose requests arrive as an open-ended sequence of messages.
- */
+    /** A call whose requests arrive as an open-ended sequence of messages. */
     static <Q extends Message, A> JsonStreamCall<Q, A> ofMessages(StreamingRpc<Q, A> rpc) {
         return new JsonStreamCall<>(rpc, false);
     }
@@ -67,12 +62,17 @@ final class JsonStreamCall<Q extends Message, A> {
     }
 
     private void runCall(
-            InputStream body, Map<String, String> headers, JsonResponseWriter responses, OptionalLong limit)
+            InputStream body,
+            Map<String, String> headers,
+            JsonResponseWriter responses,
+            OptionalLong limit)
             throws IOException, InterruptedException {
         var requests = new RequestStream<Q>(body, rpc.method());
         try {
             var first = isUnary && isOneBody ? Optional.of(requests.only()) : requests.next();
-            var queue = new ResponseQueue<A>(response -> rpc.toMessage().apply(response).getSerializedSize());
+            var queue =
+                    new ResponseQueue<A>(
+                            response -> rpc.toMessage().apply(response).getSerializedSize());
             var opened = rpc.open(queue, GrpcHeaders.of(headers));
             var call = new SynchronizedListener<>(opened);
             var end = endAfter(limit, opened);
@@ -89,9 +89,7 @@ final class JsonStreamCall<Q extends Message, A> {
         }
     }
 
-    /**
- * Fails the call at the client's deadline. Complete the future to cancel the timer.
- */
+    /** Fails the call at the client's deadline. Complete the future to cancel the timer. */
     private static CompletableFuture<Void> endAfter(OptionalLong limit, StreamListener<?> call) {
         var end = new CompletableFuture<Void>();
         if (limit.isPresent()) {
@@ -108,7 +106,10 @@ final class JsonStreamCall<Q extends Message, A> {
     }
 
     private record WriteContext<Q, A>(
-            JsonResponseWriter responses, StreamRequestReader<?> reader, StreamListener<Q> call, ResponseQueue<A> queue) {}
+            JsonResponseWriter responses,
+            StreamRequestReader<?> reader,
+            StreamListener<Q> call,
+            ResponseQueue<A> queue) {}
 
     private void write(WriteContext<Q, A> context) throws InterruptedException {
         try {
@@ -127,7 +128,8 @@ final class JsonStreamCall<Q extends Message, A> {
         return switch (context.queue.take(POLL_INTERVAL)) {
             case ResponseQueue.Next.Response<A>(var response) -> {
                 var message = rpc.toMessage().apply(response);
-                context.responses.write(isUnary ? JsonResponse.of(message) : JsonResponse.line(message));
+                context.responses.write(
+                        isUnary ? JsonResponse.of(message) : JsonResponse.line(message));
                 yield true;
             }
             case ResponseQueue.Next.Failure<A>(var error) -> {
@@ -139,14 +141,14 @@ final class JsonStreamCall<Q extends Message, A> {
                 yield false;
             }
             case ResponseQueue.Next.End<A>() -> false;
-            case ResponseQueue.Next.Idle<A>() -> !context.responses.isDisconnected(context.reader.isDone());
+            case ResponseQueue.Next.Idle<A>() ->
+                    !context.responses.isDisconnected(context.reader.isDone());
         };
     }
 
-    /**
- * As in etcd, a malformed request of a client stream has the status UNKNOWN.
- */
-    private void reject(JsonResponseWriter responses, String text) throws IOException, InterruptedException {
+    /** As in etcd, a malformed request of a client stream has the status UNKNOWN. */
+    private void reject(JsonResponseWriter responses, String text)
+            throws IOException, InterruptedException {
         var code =
                 rpc.method().getType().clientSendsOneMessage()
                         ? Status.Code.INVALID_ARGUMENT

@@ -5,9 +5,7 @@ import io.etcd.jetcd.api.AlarmResponse;
 import java.util.Map;
 import java.util.OptionalInt;
 
-/**
- * The names of etcd enum values that the library knows only by number.
- */
+/** The names of etcd enum values that the library knows only by number. */
 final class NewerEnumValues {
     private static final Map<String, Integer> NUMBERS =
             Map.of(
@@ -16,17 +14,13 @@ final class NewerEnumValues {
 
     private NewerEnumValues() {}
 
-    /**
- * The number of a named enum value.
- */
+    /** The number of a named enum value. */
     static OptionalInt number(String enumeration, String name) {
         var number = NUMBERS.get(enumeration + " " + name);
         return number == null ? OptionalInt.empty() : OptionalInt.of(number);
     }
 
-    /**
- * Replaces such numbers by their names in a serialized response.
- */
+    /** Replaces such numbers by their names in a serialized response. */
     static String withNames(Message message, String json) {
         return message instanceof AlarmResponse
                 ? json.replace("\"alarm\":2", "\"alarm\":\"CORRUPT\"")

@@ -8,14 +8,13 @@ import java.util.List;
 import turtlelab.node.grpc.auth.AccountCalls;
 import turtlelab.node.grpc.auth.HashedPasswordField;
 
-/**
- * The JSON names and numbers of etcd fields that the library's older messages lack.
- */
+/** The JSON names and numbers of etcd fields that the library's older messages lack. */
 final class NewerFields {
     private static final List<NewerField> ALL =
             List.of(
                     new NewerField("etcdserverpb.Compare", "lease", "lease", 8),
-                    new NewerField("etcdserverpb.MemberListRequest", "linearizable", "linearizable", 1),
+                    new NewerField(
+                            "etcdserverpb.MemberListRequest", "linearizable", "linearizable", 1),
                     new NewerField("etcdserverpb.WatchCreateRequest", "watch_id", "watchId", 7),
                     new NewerField("etcdserverpb.WatchCreateRequest", "fragment", "fragment", 8));
 
@@ -28,9 +27,7 @@ final class NewerFields {
         }
     }
 
-    /**
- * Sets such a field. Other unknown fields are ignored, as in etcd.
- */
+    /** Sets such a field. Other unknown fields are ignored, as in etcd. */
     static void set(Message.Builder into, String name, JsonNode value) throws BadJsonException {
         if (into instanceof AuthUserAddRequest.Builder
                 && name.equals("options")

@@ -16,13 +16,9 @@ import java.io.InputStreamReader;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The requests in the body of a streaming call: a sequence of JSON objects.
- */
+/** The requests in the body of a streaming call: a sequence of JSON objects. */
 final class RequestStream<Q extends Message> {
-    /**
- * A body may last hours and is not charged to the memory budget, so requests must be small.
- */
+    /** A body may last hours and is not charged to the memory budget, so requests must be small. */
     static final int MAX_REQUEST_BYTES = 64 * 1024;
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -31,8 +27,8 @@ final class RequestStream<Q extends Message> {
     private final BoundedStream body;
 
     /**
- * Created lazily, since it reads ahead. It parses characters: on bytes it would wait for four.
- */
+     * Created lazily, since it reads ahead. It parses characters: on bytes it would wait for four.
+     */
     private @Nullable JsonParser parser;
 
     RequestStream(InputStream body, MethodDescriptor<Q, ?> method) {
@@ -41,9 +37,10 @@ final class RequestStream<Q extends Message> {
     }
 
     /**
- * Waits for the next request; empty at the end of the body.
- * @throws BadJsonException with etcd's error text if the request is malformed
- */
+     * Waits for the next request; empty at the end of the body.
+     *
+     * @throws BadJsonException with etcd's error text if the request is malformed
+     */
     Optional<Q> next() throws IOException, BadJsonException {
         body.allowed = MAX_REQUEST_BYTES;
         try {

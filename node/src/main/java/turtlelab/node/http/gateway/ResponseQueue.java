@@ -10,7 +10,8 @@ import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.stream.ResponseSink;
 
 /**
- * A queue of responses for a JSON client, which also tracks how many more requests may be read. Senders never block; the single writer does. Thread-safe.
+ * A queue of responses for a JSON client, which also tracks how many more requests may be read.
+ * Senders never block; the single writer does. Thread-safe.
  */
 final class ResponseQueue<A> implements ResponseSink<A> {
     private static final int READY_BYTES = 32 * 1024;
@@ -24,9 +25,7 @@ final class ResponseQueue<A> implements ResponseSink<A> {
 
         record Failure<A>(EtcdError error) implements Next<A> {}
 
-        /**
- * Nothing arrived before the timeout.
- */
+        /** Nothing arrived before the timeout. */
         record Idle<A>() implements Next<A> {}
     }
 
@@ -38,9 +37,10 @@ final class ResponseQueue<A> implements ResponseSink<A> {
     private long waitingBytes;
 
     /**
- * Creates an empty queue.
- * @param size the approximate size of a response in bytes
- */
+     * Creates an empty queue.
+     *
+     * @param size the approximate size of a response in bytes
+     */
     ResponseQueue(ToIntFunction<A> size) {
         this.size = size;
     }

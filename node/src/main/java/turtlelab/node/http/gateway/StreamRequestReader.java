@@ -10,7 +10,8 @@ import org.slf4j.LoggerFactory;
 import turtlelab.node.grpc.stream.StreamListener;
 
 /**
- * A reader of a stream's remaining requests, on demand, on its own virtual thread. As in etcd, a truncated or malformed body counts as the end of the body.
+ * A reader of a stream's remaining requests, on demand, on its own virtual thread. As in etcd, a
+ * truncated or malformed body counts as the end of the body.
  */
 final class StreamRequestReader<Q extends Message> implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StreamRequestReader.class);
@@ -30,9 +31,7 @@ final class StreamRequestReader<Q extends Message> implements AutoCloseable {
         this.queue = queue;
     }
 
-    /**
- * Continues after the first request, or half-closes the call if there was none.
- */
+    /** Continues after the first request, or half-closes the call if there was none. */
     void start(boolean hadFirst) {
         thread =
                 Thread.ofVirtual()
@@ -49,9 +48,7 @@ final class StreamRequestReader<Q extends Message> implements AutoCloseable {
                                 });
     }
 
-    /**
- * Whether the thread has stopped reading from the connection.
- */
+    /** Whether the thread has stopped reading from the connection. */
     boolean isDone() {
         return done;
     }
@@ -68,9 +65,7 @@ final class StreamRequestReader<Q extends Message> implements AutoCloseable {
         }
     }
 
-    /**
- * The thread may be interrupted only here, because handling a request may read the store.
- */
+    /** The thread may be interrupted only here, because handling a request may read the store. */
     private Optional<Q> await() throws IOException, BadJsonException, InterruptedException {
         begin();
         try {

@@ -6,12 +6,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.eclipse.jetty.ee10.servlet.HttpOutput;
-import turtlelab.node.front.http.ClientConnection;
 import turtlelab.node.grpc.stream.StreamingRpc;
-import turtlelab.node.http.gateway.socket.JsonResponseWriter;
+import turtlelab.node.http.gateway.websocket.JsonResponseWriter;
+import turtlelab.node.listener.http.ClientConnection;
 
 /**
- * An HTTP/1 route for a call without a time limit. A unary call has one delayed response. A stream writes each response as a JSON line in a chunked body, while requests may still arrive.
+ * An HTTP/1 route for a call without a time limit. A unary call has one delayed response. A stream
+ * writes each response as a JSON line in a chunked body, while requests may still arrive.
  */
 final class StreamRoute<Q extends Message, A> {
     private final JsonStreamCall<Q, A> call;
@@ -24,16 +25,18 @@ final class StreamRoute<Q extends Message, A> {
         var connection = ClientConnection.of(http.req());
         try {
             connection.disableIdleTimeout();
-            call.serve(http.req().getInputStream(), http.headerMap(), new ChunkWriter(http, connection));
+            call.serve(
+                    http.req().getInputStream(),
+                    http.headerMap(),
+                    new ChunkWriter(http, connection));
         } finally {
             connection.restoreIdleTimeout();
         }
     }
 
-    /**
- * A writer that sends responses as chunks of one body.
- */
-    private record ChunkWriter(Context http, ClientConnection connection) implements JsonResponseWriter {
+    /** A writer that sends responses as chunks of one body. */
+    private record ChunkWriter(Context http, ClientConnection connection)
+            implements JsonResponseWriter {
 
         ChunkWriter {
             http.contentType("application/json");
@@ -54,8 +57,9 @@ final class StreamRoute<Q extends Message, A> {
         }
 
         /**
- * Writes one chunk per response, since etcd3gw parses each chunk separately. Jetty sends a buffer as is, but would split or merge arrays.
- */
+         * Writes one chunk per response, since etcd3gw parses each chunk separately. Jetty sends a
+         * buffer as is, but would split or merge arrays.
+         */
         private void print(String text) throws IOException {
             var out = (HttpOutput) http.res().getOutputStream();
             out.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));

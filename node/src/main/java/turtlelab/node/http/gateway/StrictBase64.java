@@ -5,7 +5,8 @@ import com.google.protobuf.UnsafeByteOperations;
 import java.util.Base64;
 
 /**
- * A decoder that accepts only standard padded base64, with Go's error text. Line breaks are skipped.
+ * A decoder that accepts only standard padded base64, with Go's error text. Line breaks are
+ * skipped.
  */
 final class StrictBase64 {
     private static final int GROUP = 4;
@@ -27,9 +28,7 @@ final class StrictBase64 {
         throw new BadJsonException("illegal base64 data at input byte " + firstBad(clean));
     }
 
-    /**
- * The position of the first illegal character, or the start of the incomplete group.
- */
+    /** The position of the first illegal character, or the start of the incomplete group. */
     private static int firstBad(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) == '=') {
@@ -42,9 +41,7 @@ final class StrictBase64 {
         return text.length() - Math.max(1, text.length() % GROUP);
     }
 
-    /**
- * Padding must complete a group, and nothing may follow it.
- */
+    /** Padding must complete a group, and nothing may follow it. */
     private static int afterPadding(String text, int start) {
         int missing = GROUP - start % GROUP;
         if (missing > 2) {

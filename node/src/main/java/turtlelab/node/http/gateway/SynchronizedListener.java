@@ -2,9 +2,7 @@ package turtlelab.node.http.gateway;
 
 import turtlelab.node.grpc.stream.StreamListener;
 
-/**
- * A stream listener that serializes the callbacks of the reader and writer threads.
- */
+/** A stream listener that serializes the callbacks of the reader and writer threads. */
 final class SynchronizedListener<Q> implements StreamListener<Q> {
     private final StreamListener<Q> delegate;
     private boolean isClosed;

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.LongAdder;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.RaftRefusal;
 import turtlelab.node.http.GoHttpErrors;
-import turtlelab.node.http.figures.MetricsEndpoint;
+import turtlelab.node.http.metrics.MetricsEndpoint;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.MemberTable.MemberInfo;
@@ -23,9 +23,7 @@ import turtlelab.node.state.alarm.Alarm;
  */
 public final class HealthEndpoint {
 
-    /**
- * Starts with the text that every etcd member returns during this alarm.
- */
+    /** Starts with the text that every etcd member returns during this alarm. */
     private static final String CORRUPT_REASON =
             "ALARM CORRUPT: the data of this member differ from those of the majority; replace it";
 
@@ -36,9 +34,8 @@ public final class HealthEndpoint {
     private final LongAdder failures = new LongAdder();
 
     /**
- * 
- * @param timeout the timeout of the linearizable read
- */
+     * @param timeout the timeout of the linearizable read
+     */
     public HealthEndpoint(Replica replica, Duration timeout, TimeSource time) {
         this.replica = replica;
         this.timeout = timeout;
@@ -53,13 +50,12 @@ public final class HealthEndpoint {
             request.contentType(GoHttpErrors.TYPE).result("{\"health\":\"true\"}");
         } else {
             failures.increment();
-            GoHttpErrors.error(request, 503, "{\"health\":\"false\",\"reason\":\"" + reason + "\"}");
+            GoHttpErrors.error(
+                    request, 503, "{\"health\":\"false\",\"reason\":\"" + reason + "\"}");
         }
     }
 
-    /**
- * Registers the counters of successful and failed checks.
- */
+    /** Registers the counters of successful and failed checks. */
     public void addTo(MetricsEndpoint metrics) {
         metrics.counter(
                 "etcd_server_health_success",
@@ -71,9 +67,7 @@ public final class HealthEndpoint {
                 failures::sum);
     }
 
-    /**
- * Why this member is unhealthy; empty if it is healthy. Completes within the timeout.
- */
+    /** Why this member is unhealthy; empty if it is healthy. Completes within the timeout. */
     CompletableFuture<String> reason(List<String> excluded) {
         var gate = replica.maintenance().corruptionGate();
         if (gate.isCorrupt() && !excluded.contains(Alarm.CORRUPT.name())) {
@@ -104,9 +98,7 @@ public final class HealthEndpoint {
                         TimeUnit.MILLISECONDS);
     }
 
-    /**
- * Whether the cluster lists this member as started, as membership changes require.
- */
+    /** Whether the cluster lists this member as started, as membership changes require. */
     private boolean isStarted() {
         var members = replica.state().members();
         return members.find(replica.self()).filter(MemberInfo::started).isPresent();
@@ -114,7 +106,11 @@ public final class HealthEndpoint {
 
     private static String reason(Outcome.ReadIndex point) {
         return point.refusal()
-                .map(refusal -> refusal == RaftRefusal.NO_LEADER ? "RAFT NO LEADER" : refusal.name())
+                .map(
+                        refusal ->
+                                refusal == RaftRefusal.NO_LEADER
+                                        ? "RAFT NO LEADER"
+                                        : refusal.name())
                 .orElse("RANGE ERROR:etcdserver: request timed out");
     }
 }

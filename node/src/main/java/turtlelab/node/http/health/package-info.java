@@ -1,6 +1,4 @@
-/**
- * The health check used by load balancers and labs.
- */
+/** The health check used by load balancers and labs. */
 @NullMarked
 package turtlelab.node.http.health;
 

@@ -4,19 +4,20 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.util.Optional;
 import java.util.function.Supplier;
-import turtlelab.node.http.v2.wire.RaftFailures;
 import turtlelab.node.http.v2.wire.HttpResource;
+import turtlelab.node.http.v2.wire.RaftFailures;
 import turtlelab.node.http.v2.wire.ReplicaFutures;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.replica.Outcome.Reason;
 import turtlelab.node.replica.Replica;
-import turtlelab.node.state.Command;
 import turtlelab.node.state.ApplyResult;
+import turtlelab.node.state.Command;
 import turtlelab.node.state.v2.V2Command;
 import turtlelab.node.state.v2.V2Result;
 
 /**
- * The {@code /new} route, which creates a discovery token. Its entries are ordinary v2 keys under {@code /_etcd/registry}, so any running cluster can be a discovery service.
+ * The {@code /new} route, which creates a discovery token. Its entries are ordinary v2 keys under
+ * {@code /_etcd/registry}, so any running cluster can be a discovery service.
  */
 final class DiscoveryTokenRoute {
     private static final String REGISTRY = "/_etcd/registry/";
@@ -27,9 +28,10 @@ final class DiscoveryTokenRoute {
     private final Supplier<String> tokens;
 
     /**
- * Creates the route.
- * @param tokens generates unguessable tokens
- */
+     * Creates the route.
+     *
+     * @param tokens generates unguessable tokens
+     */
     DiscoveryTokenRoute(Replica replica, Supplier<String> tokens) {
         this.replica = replica;
         this.tokens = tokens;
@@ -68,9 +70,7 @@ final class DiscoveryTokenRoute {
         }
     }
 
-    /**
- * Uses the Host header, since the client can reach this node under that name.
- */
+    /** Uses the Host header, since the client can reach this node under that name. */
     private static String url(Context request) {
         return "http://" + request.req().getHeader("Host") + "/v2/keys" + REGISTRY;
     }

@@ -4,13 +4,11 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.util.stream.Collectors;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.http.v2.wire.V2Replies;
 import turtlelab.node.http.v2.wire.HttpResource;
+import turtlelab.node.http.v2.wire.V2Replies;
 import turtlelab.node.member.MemberService;
 
-/**
- * The {@code /v2/machines} route: the client URLs of all members, for legacy clients.
- */
+/** The {@code /v2/machines} route: the client URLs of all members, for legacy clients. */
 final class MachinesRoutes {
     private final MemberId self;
     private final MemberService members;

@@ -4,9 +4,7 @@ import turtlelab.node.http.v2.wire.GoJson;
 import turtlelab.node.state.MemberTable;
 import turtlelab.node.state.MemberTable.MemberInfo;
 
-/**
- * A serializer of members in etcd's v2 JSON.
- */
+/** A serializer of members in etcd's v2 JSON. */
 final class MemberJson {
     private MemberJson() {}
 

@@ -7,13 +7,13 @@ import java.util.Optional;
 import turtlelab.node.auth.V2Authorizer;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.http.GoHttpErrors;
-import turtlelab.node.http.v2.wire.V2Callers;
 import turtlelab.node.http.v2.wire.GoEscapes;
+import turtlelab.node.http.v2.wire.HttpResource;
 import turtlelab.node.http.v2.wire.MediaType;
 import turtlelab.node.http.v2.wire.RaftFailures;
-import turtlelab.node.http.v2.wire.V2Replies;
-import turtlelab.node.http.v2.wire.HttpResource;
 import turtlelab.node.http.v2.wire.ReplicaFutures;
+import turtlelab.node.http.v2.wire.V2Callers;
+import turtlelab.node.http.v2.wire.V2Replies;
 import turtlelab.node.member.MemberService;
 import turtlelab.node.member.MemberService.Response;
 import turtlelab.node.replica.Outcome.Change;
@@ -23,9 +23,7 @@ import turtlelab.node.state.Rejection;
 import turtlelab.node.state.auth.AuthInfo;
 import turtlelab.node.state.auth.RequiredPermission;
 
-/**
- * The {@code /v2/members} routes, which list and change the membership.
- */
+/** The {@code /v2/members} routes, which list and change the membership. */
 final class MembersRoutes {
     static final String NOT_JOINED = "This member has not received the membership yet";
 
@@ -33,7 +31,8 @@ final class MembersRoutes {
     private static final int MAX_BODY = 1 << 20;
     private static final String NOT_ENOUGH_STARTED =
             "etcdserver: re-configuration failed due to not enough started members";
-    private static final Response TIMED_OUT = new Response.Failed(new Change.Unknown(Reason.TIMED_OUT));
+    private static final Response TIMED_OUT =
+            new Response.Failed(new Change.Unknown(Reason.TIMED_OUT));
 
     private final Replica replica;
     private final MemberService members;
@@ -76,14 +75,18 @@ final class MembersRoutes {
     }
 
     /**
- * Whether v3 auth allows anonymous changes, since v2 requests have no v3 user. Sends the error if not.
- */
+     * Whether v3 auth allows anonymous changes, since v2 requests have no v3 user. Sends the error
+     * if not.
+     */
     private boolean allowsAnonymous(Context ctx) {
         if (!replica.hasCaughtUp() && !replica.readIndex().join().confirmed()) {
             refuse(ctx, TIMED_OUT, "");
             return false;
         }
-        var refusal = replica.state().authorizer().rejection(AuthInfo.ANONYMOUS, RequiredPermission.Level.ROOT);
+        var refusal =
+                replica.state()
+                        .authorizer()
+                        .rejection(AuthInfo.ANONYMOUS, RequiredPermission.Level.ROOT);
         if (refusal.isPresent()) {
             V2Replies.message(
                     ctx, 500, "etcdserver: user name is empty: change members by v3, as root");
@@ -136,7 +139,8 @@ final class MembersRoutes {
                 case PeerUrlsBody.Urls(var urls) ->
                         respond(
                                 ctx,
-                                ReplicaFutures.awaitOr(members.update(id.get(), urls), () -> TIMED_OUT),
+                                ReplicaFutures.awaitOr(
+                                        members.update(id.get(), urls), () -> TIMED_OUT),
                                 id.get().hex());
             }
         }
@@ -147,7 +151,10 @@ final class MembersRoutes {
         if (id.isEmpty()) {
             noSuchMember(ctx, name);
         } else {
-            respond(ctx, ReplicaFutures.awaitOr(members.remove(id.get()), () -> TIMED_OUT), id.get().hex());
+            respond(
+                    ctx,
+                    ReplicaFutures.awaitOr(members.remove(id.get()), () -> TIMED_OUT),
+                    id.get().hex());
         }
     }
 
@@ -165,13 +172,12 @@ final class MembersRoutes {
             case Response.AlreadyRemoved _ ->
                     V2Replies.message(ctx, 410, "Member permanently removed: " + name);
             case Response.Failed(var outcome) -> V2Replies.message(ctx, 500, text(outcome));
-            case Response.Refused(var rejection, var detail) -> refuse(ctx, rejection, detail, name);
+            case Response.Refused(var rejection, var detail) ->
+                    refuse(ctx, rejection, detail, name);
         }
     }
 
-    /**
- * etcd returns "Internal Server Error" for the remaining cases; we give the reason.
- */
+    /** etcd returns "Internal Server Error" for the remaining cases; we give the reason. */
     private static void refuse(Context ctx, Rejection rejection, String detail, String name) {
         switch (rejection) {
             case MEMBER_NOT_FOUND -> noSuchMember(ctx, name);
@@ -182,7 +188,8 @@ final class MembersRoutes {
             case UNHEALTHY_CLUSTER -> V2Replies.message(ctx, 500, "etcdserver: unhealthy cluster");
             case NOT_LEADER -> V2Replies.message(ctx, 500, "etcdserver: not leader");
             default ->
-                    V2Replies.message(ctx, 500, rejection + (detail.isEmpty() ? "" : ": " + detail));
+                    V2Replies.message(
+                            ctx, 500, rejection + (detail.isEmpty() ? "" : ": " + detail));
         }
     }
 
@@ -213,9 +220,7 @@ final class MembersRoutes {
         return PeerUrlsBody.read(ctx.req().getInputStream().readNBytes(MAX_BODY));
     }
 
-    /**
- * The path after the prefix; empty for the list itself.
- */
+    /** The path after the prefix; empty for the list itself. */
     private static String subPath(Context ctx) {
         var path = GoEscapes.decodePath(ctx.req().getRequestURI());
         return path.length() <= PREFIX.length() ? "" : path.substring(PREFIX.length() + 1);

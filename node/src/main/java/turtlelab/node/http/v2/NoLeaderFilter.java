@@ -9,7 +9,8 @@ import turtlelab.node.state.v2.V2Code;
 import turtlelab.node.state.v2.V2Result;
 
 /**
- * A filter that returns 503 with a reason until this member has seen its first leader. etcd accepts the connection and hangs instead.
+ * A filter that returns 503 with a reason until this member has seen its first leader. etcd accepts
+ * the connection and hangs instead.
  */
 final class NoLeaderFilter implements Handler {
     private final Replica replica;
@@ -27,16 +28,14 @@ final class NoLeaderFilter implements Handler {
         }
     }
 
-    /**
- * Whether this member has never seen a leader.
- */
+    /** Whether this member has never seen a leader. */
     private boolean isRejecting() {
         return !replica.status().hasLeader() && isVersionUndecided();
     }
 
     /**
- * The first leader starts by setting the cluster version, which is replicated to every member.
- */
+     * The first leader starts by setting the cluster version, which is replicated to every member.
+     */
     private boolean isVersionUndecided() {
         return replica.state().clusterVersion().equals("not_decided");
     }

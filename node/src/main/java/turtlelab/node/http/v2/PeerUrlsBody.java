@@ -13,14 +13,10 @@ import java.util.Locale;
 sealed interface PeerUrlsBody {
     ObjectMapper JSON = new ObjectMapper();
 
-    /**
- * The URLs, not yet validated; empty if the body has none.
- */
+    /** The URLs, not yet validated; empty if the body has none. */
     record Urls(List<String> urls) implements PeerUrlsBody {}
 
-    /**
- * A parse failure. {@code why} is Go's error text where that is helpful.
- */
+    /** A parse failure. {@code why} is Go's error text where that is helpful. */
     record Malformed(String why) implements PeerUrlsBody {}
 
     static PeerUrlsBody read(byte[] body) throws IOException {

@@ -4,9 +4,7 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.function.Supplier;
 
-/**
- * A generator of discovery tokens. Being unguessable is their only protection.
- */
+/** A generator of discovery tokens. Being unguessable is their only protection. */
 final class RandomTokens {
     private static final int BYTES = 16;
 

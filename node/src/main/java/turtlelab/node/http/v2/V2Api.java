@@ -7,7 +7,7 @@ import turtlelab.node.auth.V2Authorizer;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.StateMachine.RoleChange;
 import turtlelab.node.http.RouteModule;
-import turtlelab.node.http.figures.MetricsEndpoint;
+import turtlelab.node.http.metrics.MetricsEndpoint;
 import turtlelab.node.http.v2.auth.AuthRoutes;
 import turtlelab.node.http.v2.keys.KeysRoutes;
 import turtlelab.node.http.v2.keys.KeysService;
@@ -17,12 +17,10 @@ import turtlelab.node.http.v2.stats.StatsRoutes;
 import turtlelab.node.http.v2.stats.V2StoreMetrics;
 import turtlelab.node.http.v2.watch.V2WatchService;
 import turtlelab.node.member.MemberService;
-import turtlelab.node.peer.traffic.AppendTraffic;
 import turtlelab.node.replica.Replica;
+import turtlelab.node.transport.stats.AppendTraffic;
 
-/**
- * The route module of the v2 API. Its handlers block, so run them on virtual threads.
- */
+/** The route module of the v2 API. Its handlers block, so run them on virtual threads. */
 public final class V2Api implements RouteModule, AutoCloseable {
     private final NoLeaderFilter noLeader;
     private final V2CorruptionFilter corruption;
@@ -39,10 +37,9 @@ public final class V2Api implements RouteModule, AutoCloseable {
     private final ReadCounts reads = new ReadCounts();
     private final RequestCounts requests;
 
-    /**
- * The dependencies other than the replica.
- */
-    public record Dependencies(TimeSource time, PasswordHasher passwordHasher, AppendTraffic traffic) {}
+    /** The dependencies other than the replica. */
+    public record Dependencies(
+            TimeSource time, PasswordHasher passwordHasher, AppendTraffic traffic) {}
 
     public V2Api(Replica replica, MemberService members, Dependencies dependencies) {
         var time = dependencies.time();
@@ -66,9 +63,7 @@ public final class V2Api implements RouteModule, AutoCloseable {
                         new StatsRoutes.Counts(reads, watchService.hub()));
     }
 
-    /**
- * Registers the store metrics. Call once.
- */
+    /** Registers the store metrics. Call once. */
     public void registerMetrics(PrometheusRegistry registry) {
         V2StoreMetrics.register(registry, replica, reads, watchService.hub());
         requests.addTo(new MetricsEndpoint(registry));
@@ -87,16 +82,12 @@ public final class V2Api implements RouteModule, AutoCloseable {
         discovery.register(routes);
     }
 
-    /**
- * Records a leader change for the statistics. Never blocks.
- */
+    /** Records a leader change for the statistics. Never blocks. */
     public void roleChanged(RoleChange change) {
         stats.leaderChanged(change.leader());
     }
 
-    /**
- * Ends all watches, so that the port can close gracefully.
- */
+    /** Ends all watches, so that the port can close gracefully. */
     @Override
     public void close() {
         watchService.close();

@@ -9,7 +9,9 @@ import turtlelab.node.state.v2.V2Code;
 import turtlelab.node.state.v2.V2Result;
 
 /**
- * A filter that rejects key requests while this member's data is known to be corrupt. After a start, requests wait for the corruption check. The members API stays available, since it is needed to replace the member.
+ * A filter that rejects key requests while this member's data is known to be corrupt. After a
+ * start, requests wait for the corruption check. The members API stays available, since it is
+ * needed to replace the member.
  */
 final class V2CorruptionFilter implements Handler {
     private final Replica replica;

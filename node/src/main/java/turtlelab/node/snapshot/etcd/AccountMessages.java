@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.bolt.CorruptBoltException;
-import turtlelab.node.state.auth.Permission;
 import turtlelab.node.state.auth.AuthUser;
-import turtlelab.node.state.kv.KeyRange;
+import turtlelab.node.state.auth.Permission;
+import turtlelab.node.state.mvcc.KeyRange;
 
 /** A user and a role as etcd stores them. */
 final class AccountMessages {
@@ -47,7 +47,8 @@ final class AccountMessages {
         for (var it : role) {
             if (it.reads() || it.writes()) {
                 var type =
-                        new ProtoRecord().with(TYPE, it.writes() ? (it.reads() ? BOTH : WRITE) : READ);
+                        new ProtoRecord()
+                                .with(TYPE, it.writes() ? (it.reads() ? BOTH : WRITE) : READ);
                 permissions.add(
                         type.with(KEY, it.range().key()).with(END, it.range().end()).encoded());
             }
@@ -59,8 +60,8 @@ final class AccountMessages {
     }
 
     /**
- * As in etcd, no password matches a value that is not a hash; such a user needs a certificate.
- */
+     * As in etcd, no password matches a value that is not a hash; such a user needs a certificate.
+     */
     static AuthUser user(Bytes name, Bytes value, long since) throws IOException {
         var user = named(name, ProtoRecord.read(value, "a user"));
         var hash = user.bytes(PASSWORD).utf8();
@@ -86,16 +87,17 @@ final class AccountMessages {
         return role;
     }
 
-    /**
- * Names are stored as strings, so two that are not valid UTF-8 could collide.
- */
+    /** Names are stored as strings, so two that are not valid UTF-8 could collide. */
     private static ProtoRecord named(Bytes name, ProtoRecord account) throws IOException {
         if (!account.bytes(NAME).equals(name)) {
-            throw new CorruptBoltException("the account " + name.utf8() + " is stored under a different name");
+            throw new CorruptBoltException(
+                    "the account " + name.utf8() + " is stored under a different name");
         }
         if (!Bytes.utf8(name.utf8()).equals(name)) {
             throw new IOException(
-                    "the name of the account " + name.utf8() + " is not valid UTF-8: delete it in etcd");
+                    "the name of the account "
+                            + name.utf8()
+                            + " is not valid UTF-8: delete it in etcd");
         }
         return account;
     }

@@ -12,7 +12,9 @@ import turtlelab.node.state.auth.Accounts;
 import turtlelab.node.storage.StateSnapshotSink;
 
 /**
- * The buckets for users, roles and the auth flag. turtled also records the auth revision from which each user's tokens are valid. That is stored in turtled's own bucket and used only if etcd has changed no account; otherwise tokens from before the last change expire, as in etcd.
+ * The buckets for users, roles and the auth flag. turtled also records the auth revision from which
+ * each user's tokens are valid. That is stored in turtled's own bucket and used only if etcd has
+ * changed no account; otherwise tokens from before the last change expire, as in etcd.
  */
 final class AuthBuckets {
     private static final Bytes ENABLED = Bytes.utf8("authEnabled");
@@ -48,9 +50,7 @@ final class AuthBuckets {
         }
     }
 
-    /**
- * The token revisions, which etcd's format cannot hold.
- */
+    /** The token revisions, which etcd's format cannot hold. */
     static Bytes logins(Accounts accounts) throws IOException {
         var users = new ArrayList<Bytes>();
         for (var name : accounts.userNames()) {
@@ -83,9 +83,10 @@ final class AuthBuckets {
     }
 
     /**
- * Sends the table to the sink.
- * @param stored the result of {@link #logins}; empty if none was stored
- */
+     * Sends the table to the sink.
+     *
+     * @param stored the result of {@link #logins}; empty if none was stored
+     */
     void finish(Bytes stored, StateSnapshotSink sink) throws IOException {
         var read = ProtoRecord.read(stored, "the list of logins");
         var logins = read.number(AS_OF) == revision ? read : new ProtoRecord();

@@ -16,7 +16,8 @@ import turtlelab.node.state.MemberTable;
 import turtlelab.node.state.alarm.RaisedAlarm;
 
 /**
- * The buckets that describe a snapshot's source cluster. They are informational, since a restored cluster has new members.
+ * The buckets that describe a snapshot's source cluster. They are informational, since a restored
+ * cluster has new members.
  */
 final class ClusterBuckets {
     private static final int MEMBER = 1;
@@ -40,16 +41,15 @@ final class ClusterBuckets {
         write(entries, bucket);
     }
 
-    /**
- * A warning about the data, if the alarm implies one.
- */
+    /** A warning about the data, if the alarm implies one. */
     static Optional<String> warning(Bytes alarm) throws IOException {
         var it = ProtoRecord.read(alarm, "an alarm");
         if (it.number(KIND) != CORRUPT) {
             return Optional.empty();
         }
         return Optional.of(
-                ("member %s had the alarm CORRUPT: if this file is from that member, its data may be corrupt")
+                ("member %s had the alarm CORRUPT: if this file is from that member, its data may"
+                                + " be corrupt")
                         .formatted(new MemberId(it.number(MEMBER))));
     }
 

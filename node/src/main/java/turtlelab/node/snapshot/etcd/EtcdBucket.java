@@ -16,22 +16,16 @@ enum EtcdBucket {
     MEMBERS("members"),
     REMOVED("members_removed"),
     META("meta"),
-    /**
- * turtled's own bucket; etcd preserves and ignores it.
- */
+    /** turtled's own bucket; etcd preserves and ignores it. */
     OWN("turtled");
 
     /** In {@link #META}: the index of the last entry of the log that the database has. */
     static final Bytes APPLIED = Bytes.utf8("consistent_index");
 
-    /**
- * In {@link #META}: the last completed compaction.
- */
+    /** In {@link #META}: the last completed compaction. */
     static final Bytes FINISHED = Bytes.utf8("finishedCompactRev");
 
-    /**
- * In {@link #META}: the last compaction acknowledged to clients.
- */
+    /** In {@link #META}: the last compaction acknowledged to clients. */
     static final Bytes SCHEDULED = Bytes.utf8("scheduledCompactRev");
 
     /** In {@link #META}, since etcd 3.6. */

@@ -7,22 +7,20 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.bolt.BoltSink;
 import turtlelab.node.bolt.BoltWriter;
 import turtlelab.node.consensus.Membership;
-import turtlelab.node.replica.wire.MalformedCommandException;
-import turtlelab.node.replica.wire.MembershipCodec;
+import turtlelab.node.replica.codec.MalformedCommandException;
+import turtlelab.node.replica.codec.MembershipCodec;
 import turtlelab.node.state.MemberRecords;
 import turtlelab.node.state.ReplicatedState;
 import turtlelab.node.state.alarm.AlarmStore;
 import turtlelab.node.state.auth.AccountRows;
-import turtlelab.node.state.kv.KvStore;
-import turtlelab.node.state.kv.KvTables;
-import turtlelab.node.state.kv.index.PackedRevision;
 import turtlelab.node.state.lease.LeaseStore;
+import turtlelab.node.state.mvcc.KvStore;
+import turtlelab.node.state.mvcc.KvTables;
+import turtlelab.node.state.mvcc.index.PackedRevision;
 import turtlelab.node.storage.StateSnapshotReader;
 import turtlelab.node.storage.Storage;
 
-/**
- * A state snapshot as the buckets of a database that etcd 3.4 can start from.
- */
+/** A state snapshot as the buckets of a database that etcd 3.4 can start from. */
 public final class EtcdContent implements BoltWriter.Content {
     /** Every member has these in its heap anyway. */
     private static final List<String> SMALL =
@@ -40,9 +38,7 @@ public final class EtcdContent implements BoltWriter.Content {
 
     private final StateSnapshotReader snapshot;
 
-    /**
- * The caller keeps ownership of the snapshot.
- */
+    /** The caller keeps ownership of the snapshot. */
     public EtcdContent(StateSnapshotReader snapshot) {
         this.snapshot = snapshot;
     }
@@ -55,11 +51,15 @@ public final class EtcdContent implements BoltWriter.Content {
         }
     }
 
-    private void writeTo(ReplicatedState small, Membership membership, BoltSink file) throws IOException {
+    private void writeTo(ReplicatedState small, Membership membership, BoltSink file)
+            throws IOException {
         ClusterBuckets.writeAlarms(small.alarms(), in(EtcdBucket.ALARM, file));
         AuthBuckets.write(small.accounts(), file);
         ClusterBuckets.writeVersion(small.clusterVersion(), in(EtcdBucket.CLUSTER, file));
-        KeyBucket.write(snapshot.entries(KvTables.REVISIONS), small.kv().revision(), in(EtcdBucket.KEY, file));
+        KeyBucket.write(
+                snapshot.entries(KvTables.REVISIONS),
+                small.kv().revision(),
+                in(EtcdBucket.KEY, file));
         LeaseBucket.write(snapshot.entries(LeaseStore.TABLE), in(EtcdBucket.LEASE, file));
         ClusterBuckets.writeMembers(small.members(), in(EtcdBucket.MEMBERS, file));
         ClusterBuckets.writeRemoved(membership.removed(), in(EtcdBucket.REMOVED, file));
@@ -69,8 +69,9 @@ public final class EtcdContent implements BoltWriter.Content {
     }
 
     /**
- * A running compaction is written as finished. etcd then hides the leftover revisions and removes them with its next compaction.
- */
+     * A running compaction is written as finished. etcd then hides the leftover revisions and
+     * removes them with its next compaction.
+     */
     private void writeMeta(long compacted, BoltSink bucket) throws IOException {
         bucket.entry(EtcdBucket.APPLIED, Bytes.of(snapshot.metadata().index()));
         if (compacted != KvStore.NEVER) {
@@ -80,9 +81,7 @@ public final class EtcdContent implements BoltWriter.Content {
         }
     }
 
-    /**
- * A state with only the small tables, used to decode them.
- */
+    /** A state with only the small tables, used to decode them. */
     private ReplicatedState small(Storage empty, Membership membership) {
         for (var name : SMALL) {
             var table = empty.table(name);
@@ -93,7 +92,10 @@ public final class EtcdContent implements BoltWriter.Content {
         var state = ReplicatedState.open(empty);
         state.setMembers(
                 membership.peers().stream()
-                        .map(it -> new MemberRecords.RaftMember(it.id(), it.peerUrls(), it.learner()))
+                        .map(
+                                it ->
+                                        new MemberRecords.RaftMember(
+                                                it.id(), it.peerUrls(), it.learner()))
                         .toList());
         state.publish(snapshot.metadata().index());
         return state;
@@ -103,7 +105,8 @@ public final class EtcdContent implements BoltWriter.Content {
         try {
             return MembershipCodec.decode(snapshot.metadata().membership());
         } catch (MalformedCommandException e) {
-            throw new IllegalStateException("cannot decode the membership that this member just wrote", e);
+            throw new IllegalStateException(
+                    "cannot decode the membership that this member just wrote", e);
         }
     }
 

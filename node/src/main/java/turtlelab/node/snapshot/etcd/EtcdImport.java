@@ -8,15 +8,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.bolt.BoltSink;
-import turtlelab.node.state.kv.KvStore;
-import turtlelab.node.state.kv.KvTables;
-import turtlelab.node.state.kv.index.PackedRevision;
 import turtlelab.node.state.lease.LeaseStore;
+import turtlelab.node.state.mvcc.KvStore;
+import turtlelab.node.state.mvcc.KvTables;
+import turtlelab.node.state.mvcc.index.PackedRevision;
 import turtlelab.node.storage.StateSnapshotSink;
 
-/**
- * A converter from the buckets of etcd 3.4 to 3.6 to state tables. It validates each entry.
- */
+/** A converter from the buckets of etcd 3.4 to 3.6 to state tables. It validates each entry. */
 public final class EtcdImport implements BoltSink {
     private static final int MAX_WARNINGS = 10;
 
@@ -67,9 +65,7 @@ public final class EtcdImport implements BoltSink {
         }
     }
 
-    /**
- * Sends the remaining tables to the sink and returns the warnings to show on restore.
- */
+    /** Sends the remaining tables to the sink and returns the warnings to show on restore. */
     public List<String> finish() throws IOException {
         if (!seen.containsAll(Set.of(EtcdBucket.KEY, EtcdBucket.META))) {
             throw new IOException("it is a bbolt database, but not one of etcd 3");
@@ -79,9 +75,7 @@ public final class EtcdImport implements BoltSink {
         return warnings;
     }
 
-    /**
- * The revision of the last retained change, which etcdctl reports as the file's revision.
- */
+    /** The revision of the last retained change, which etcdctl reports as the file's revision. */
     public long newestEntry() {
         return keyBucket.newest();
     }
@@ -92,16 +86,18 @@ public final class EtcdImport implements BoltSink {
     }
 
     /**
- * A compaction takes effect once scheduled, since some of its revisions may already be gone.
- */
+     * A compaction takes effect once scheduled, since some of its revisions may already be gone.
+     */
     private void readMeta(Bytes key, Bytes value) throws IOException {
         if (key.equals(EtcdBucket.FINISHED) || key.equals(EtcdBucket.SCHEDULED)) {
             compacted = Math.max(compacted, PackedRevision.mainOf(RevisionKey.packed(value)));
         } else if (key.equals(EtcdBucket.APPLIED) && value.length() == Long.BYTES) {
             appliedIndex = value.asByteBuffer().getLong();
-        } else if (key.equals(EtcdBucket.STORAGE_VERSION) && !value.utf8().matches("3\\.[0-6]\\..*")) {
+        } else if (key.equals(EtcdBucket.STORAGE_VERSION)
+                && !value.utf8().matches("3\\.[0-6]\\..*")) {
             throw new IOException(
-                    ("it has the format of etcd %s, and turtled reads 3.4 to 3.6: downgrade that etcd, or copy its keys with `etcdctl make-mirror`")
+                    ("it has the format of etcd %s, and turtled reads 3.4 to 3.6: downgrade that"
+                                    + " etcd, or copy its keys with `etcdctl make-mirror`")
                             .formatted(value.utf8()));
         }
     }

@@ -4,16 +4,18 @@ import java.io.IOException;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.bolt.BoltSink;
 import turtlelab.node.bolt.CorruptBoltException;
-import turtlelab.node.state.kv.KeyValue;
-import turtlelab.node.state.kv.KvStore;
-import turtlelab.node.state.kv.KvTables;
-import turtlelab.node.state.kv.KvTables.Version;
-import turtlelab.node.state.kv.index.PackedRevision;
+import turtlelab.node.state.mvcc.KeyValue;
+import turtlelab.node.state.mvcc.KvStore;
+import turtlelab.node.state.mvcc.KvTables;
+import turtlelab.node.state.mvcc.KvTables.Version;
+import turtlelab.node.state.mvcc.index.PackedRevision;
 import turtlelab.node.storage.StateSnapshotSink;
 import turtlelab.node.storage.StorageTable;
 
 /**
- * The bucket of all key versions, by revision. etcd does not store its revision but uses that of the last entry. If that is too low, a keyless entry is appended, which clients never see; {@code etcdutl snapshot restore --bump-revision} does the same.
+ * The bucket of all key versions, by revision. etcd does not store its revision but uses that of
+ * the last entry. If that is too low, a keyless entry is appended, which clients never see; {@code
+ * etcdutl snapshot restore --bump-revision} does the same.
  */
 final class KeyBucket {
     private static final int KEY = 1;
@@ -26,9 +28,7 @@ final class KeyBucket {
     private final StateSnapshotSink sink;
     private long last;
 
-    /**
- * Reads the bucket's entries into a table that the caller starts.
- */
+    /** Reads the bucket's entries into a table that the caller starts. */
     KeyBucket(StateSnapshotSink sink) {
         this.sink = sink;
     }
@@ -38,7 +38,8 @@ final class KeyBucket {
      *
      * @param revision of the store, at least
      */
-    static void write(StorageTable.Entries versions, long revision, BoltSink bucket) throws IOException {
+    static void write(StorageTable.Entries versions, long revision, BoltSink bucket)
+            throws IOException {
         var newest = KvStore.FIRST_REVISION;
         while (versions.next()) {
             var version = Version.of(versions.key(), versions.value());
@@ -55,7 +56,8 @@ final class KeyBucket {
         var protoRecord = new ProtoRecord().with(KEY, it.key());
         return PackedRevision.isDeletion(version.packed())
                 ? protoRecord
-                : protoRecord.with(CREATED, it.createRevision())
+                : protoRecord
+                        .with(CREATED, it.createRevision())
                         .with(MODIFIED, it.modRevision())
                         .with(VERSION, it.version())
                         .with(VALUE, it.value())
@@ -84,8 +86,9 @@ final class KeyBucket {
     }
 
     /**
- * Writes the store's metadata. A compaction may have removed the newest changes if they were deletions; the store's revision is then the compacted one.
- */
+     * Writes the store's metadata. A compaction may have removed the newest changes if they were
+     * deletions; the store's revision is then the compacted one.
+     */
     void finish(long compacted) {
         var revision = Math.max(KvStore.FIRST_REVISION, Math.max(newest(), compacted));
         sink.table(KvTables.META);

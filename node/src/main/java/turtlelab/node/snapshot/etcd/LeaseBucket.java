@@ -9,7 +9,8 @@ import turtlelab.node.storage.StateSnapshotSink;
 import turtlelab.node.storage.StorageTable;
 
 /**
- * The bucket of leases, by id. etcd's checkpointed remaining TTL is ignored, because every new leader resets each lease to its full TTL.
+ * The bucket of leases, by id. etcd's checkpointed remaining TTL is ignored, because every new
+ * leader resets each lease to its full TTL.
  */
 final class LeaseBucket {
     private static final int ID = 1;
@@ -30,7 +31,9 @@ final class LeaseBucket {
     static void read(Bytes key, Bytes value, StateSnapshotSink table) throws IOException {
         var lease = ProtoRecord.read(value, "a lease");
         var id = lease.number(ID);
-        if (id == 0 || !key.equals(Bytes.of(id)) || lease.number(TTL) > LeaseStore.MAX_TTL_SECONDS) {
+        if (id == 0
+                || !key.equals(Bytes.of(id))
+                || lease.number(TTL) > LeaseStore.MAX_TTL_SECONDS) {
             throw new CorruptBoltException("the lease " + key + " has an invalid id or TTL");
         }
         table.entry(key, Bytes.of(lease.number(TTL)));

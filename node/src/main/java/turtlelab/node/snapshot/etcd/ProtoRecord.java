@@ -9,8 +9,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.bolt.CorruptBoltException;
 import turtlelab.node.bolt.BoltValue;
+import turtlelab.node.bolt.CorruptBoltException;
 
 /**
  * A minimal protobuf message for etcd's bucket entries: numbered fields, each a number or bytes.
@@ -30,9 +30,10 @@ final class ProtoRecord implements BoltValue {
     }
 
     /**
- * Parses a message.
- * @param what its description in errors
- */
+     * Parses a message.
+     *
+     * @param what its description in errors
+     */
     static ProtoRecord read(Bytes encoded, String what) throws IOException {
         var protoRecord = new ProtoRecord();
         var in = CodedInputStream.newInstance(encoded.raw());
@@ -60,9 +61,7 @@ final class ProtoRecord implements BoltValue {
         }
     }
 
-    /**
- * Zero is omitted.
- */
+    /** Zero is omitted. */
     ProtoRecord with(int id, long number) {
         if (number != 0) {
             fields.add(new Field(id, number, Bytes.EMPTY, true));
@@ -70,9 +69,7 @@ final class ProtoRecord implements BoltValue {
         return this;
     }
 
-    /**
- * An empty value is omitted.
- */
+    /** An empty value is omitted. */
     ProtoRecord with(int id, Bytes bytes) {
         return bytes.isEmpty() ? this : withEach(id, List.of(bytes));
     }

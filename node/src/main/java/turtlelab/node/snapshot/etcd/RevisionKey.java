@@ -4,10 +4,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.bolt.CorruptBoltException;
-import turtlelab.node.state.kv.index.PackedRevision;
+import turtlelab.node.state.mvcc.index.PackedRevision;
 
 /**
- * A revision in etcd's key encoding: the main revision, an underscore, the sub-revision, and {@code t} for a tombstone.
+ * A revision in etcd's key encoding: the main revision, an underscore, the sub-revision, and {@code
+ * t} for a tombstone.
  */
 final class RevisionKey {
     private static final int BYTES = 2 * Long.BYTES + 1;
@@ -18,7 +19,9 @@ final class RevisionKey {
 
     static Bytes of(long packed) {
         var key = ByteBuffer.allocate(BYTES + (PackedRevision.isDeletion(packed) ? 1 : 0));
-        key.putLong(PackedRevision.mainOf(packed)).put(SEPARATOR).putLong(PackedRevision.subOf(packed));
+        key.putLong(PackedRevision.mainOf(packed))
+                .put(SEPARATOR)
+                .putLong(PackedRevision.subOf(packed));
         return Bytes.wrap((key.hasRemaining() ? key.put(TOMBSTONE) : key).array());
     }
 

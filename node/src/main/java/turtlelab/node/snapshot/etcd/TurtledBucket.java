@@ -11,23 +11,21 @@ import turtlelab.node.storage.StateSnapshotReader;
 import turtlelab.node.storage.StateSnapshotSink;
 
 /**
- * The bucket for data that etcd's format cannot hold: a snapshot of the other tables in numbered chunks, and the token revisions of {@link AuthBuckets}. The snapshot has its own checksum and allows keys of any length.
+ * The bucket for data that etcd's format cannot hold: a snapshot of the other tables in numbered
+ * chunks, and the token revisions of {@link AuthBuckets}. The snapshot has its own checksum and
+ * allows keys of any length.
  */
 final class TurtledBucket {
     private static final Bytes LOGINS = Bytes.utf8("logins");
 
-    /**
- * With its key and the page header, a chunk fills eight pages.
- */
+    /** With its key and the page header, a chunk fills eight pages. */
     private static final int CHUNK_BYTES = (32 << 10) - 40;
 
     private final StateSnapshotFormat.Decoder decoder;
     private Bytes logins = Bytes.EMPTY;
     private long chunks;
 
-    /**
- * Creates a reader that sends the bucket's tables to the sink.
- */
+    /** Creates a reader that sends the bucket's tables to the sink. */
     TurtledBucket(StateSnapshotSink sink) {
         this.decoder = new StateSnapshotFormat.Decoder(sink);
     }
@@ -52,8 +50,9 @@ final class TurtledBucket {
     }
 
     /**
- * Returns the token revisions for {@link AuthBuckets}; empty for a database without this bucket.
- */
+     * Returns the token revisions for {@link AuthBuckets}; empty for a database without this
+     * bucket.
+     */
     Bytes finish() throws CorruptBoltException {
         if ((chunks > 0 || !logins.isEmpty()) && !decoder.ended()) {
             throw new CorruptBoltException("turtled's own bucket is incomplete");

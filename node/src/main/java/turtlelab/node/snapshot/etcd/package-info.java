@@ -1,5 +1,6 @@
 /**
- * Conversion between the state and the buckets of etcd's database; see {@code docs/snapshot-file.md}.
+ * Conversion between the state and the buckets of etcd's database; see {@code
+ * docs/snapshot-file.md}.
  */
 @NullMarked
 package turtlelab.node.snapshot.etcd;

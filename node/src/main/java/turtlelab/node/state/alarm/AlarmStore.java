@@ -11,7 +11,8 @@ import turtlelab.node.state.Rejection;
 import turtlelab.node.storage.StorageTable;
 
 /**
- * A store of the active alarms, which also decides the commands they block. Apply thread only; {@link #list} is immutable and may be shared.
+ * A store of the active alarms, which also decides the commands they block. Apply thread only;
+ * {@link #list} is immutable and may be shared.
  */
 public final class AlarmStore {
     public static final String TABLE = "alarms";
@@ -19,9 +20,7 @@ public final class AlarmStore {
     private final StorageTable table;
     private final TreeSet<RaisedAlarm> raised = new TreeSet<>();
 
-    /**
- * Loads the alarms from the table.
- */
+    /** Loads the alarms from the table. */
     public AlarmStore(StorageTable table) {
         this.table = table;
         for (var entries = table.from(Bytes.EMPTY); entries.next(); ) {
@@ -29,17 +28,13 @@ public final class AlarmStore {
         }
     }
 
-    /**
- * Activates an alarm; idempotent.
- */
+    /** Activates an alarm; idempotent. */
     public void raise(RaisedAlarm alarm) {
         raised.add(alarm);
         table.put(encode(alarm), Bytes.EMPTY);
     }
 
-    /**
- * Clears an alarm; false if it was not active.
- */
+    /** Clears an alarm; false if it was not active. */
     public boolean disarm(RaisedAlarm alarm) {
         table.remove(encode(alarm));
         return raised.remove(alarm);
@@ -50,9 +45,7 @@ public final class AlarmStore {
         return List.copyOf(raised);
     }
 
-    /**
- * The rejection of a command that an active alarm blocks.
- */
+    /** The rejection of a command that an active alarm blocks. */
     public Optional<Rejection> rejection(Command command) {
         if (raised.isEmpty()) {
             return Optional.empty();

@@ -2,10 +2,11 @@ package turtlelab.node.state.alarm;
 
 import java.util.List;
 import turtlelab.node.state.Command;
-import turtlelab.node.state.kv.Operation;
+import turtlelab.node.state.mvcc.Operation;
 
 /**
- * An upper bound on the bytes that a command adds, as etcd charges them against its quota. A command that adds none, such as a delete, is accepted even when there is no space.
+ * An upper bound on the bytes that a command adds, as etcd charges them against its quota. A
+ * command that adds none, such as a delete, is accepted even when there is no space.
  */
 public final class QuotaCost {
     private static final int LEASE_BYTES = 64;
@@ -13,9 +14,7 @@ public final class QuotaCost {
 
     private QuotaCost() {}
 
-    /**
- * In bytes; 0 for commands that etcd accepts under NOSPACE.
- */
+    /** In bytes; 0 for commands that etcd accepts under NOSPACE. */
     public static long of(Command command) {
         return switch (command) {
             case Command.Write(var operation) -> of(operation);

@@ -5,6 +5,7 @@ import turtlelab.node.base.MemberId;
 
 /**
  * One alarm of one member.
+ *
  * @param member {@link MemberId#NONE} if the member is unknown
  */
 public record RaisedAlarm(MemberId member, Alarm alarm) implements Comparable<RaisedAlarm> {

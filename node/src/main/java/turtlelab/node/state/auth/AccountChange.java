@@ -1,10 +1,8 @@
 package turtlelab.node.state.auth;
 
-import turtlelab.node.state.kv.KeyRange;
+import turtlelab.node.state.mvcc.KeyRange;
 
-/**
- * A change of users or roles. Passwords are already hashed; an empty hash means no password.
- */
+/** A change of users or roles. Passwords are already hashed; an empty hash means no password. */
 public sealed interface AccountChange {
     record Enable() implements AccountChange {}
 

@@ -7,25 +7,26 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.state.kv.KeyRange;
+import turtlelab.node.state.mvcc.KeyRange;
 
-/**
- * The table encoding of accounts: eight-byte numbers, one-byte flags and length-prefixed bytes.
- */
+/** The table encoding of accounts: eight-byte numbers, one-byte flags and length-prefixed bytes. */
 final class AccountRecords {
     private AccountRecords() {}
 
     static Bytes of(Accounts.Header header) {
         return joined(
                 Stream.of(
-                        flag(header.enabled()), number(header.revision()), number(header.disabledAt())));
+                        flag(header.enabled()),
+                        number(header.revision()),
+                        number(header.disabledAt())));
     }
 
     static Bytes of(AuthUser user) {
         var texts = Stream.concat(Stream.of(user.hash()), user.roles().stream());
         return joined(
                 Stream.concat(
-                        Stream.of(number(user.since())), texts.map(it -> lengthPrefixed(Bytes.utf8(it)))));
+                        Stream.of(number(user.since())),
+                        texts.map(it -> lengthPrefixed(Bytes.utf8(it)))));
     }
 
     static Bytes of(List<Permission> role) {

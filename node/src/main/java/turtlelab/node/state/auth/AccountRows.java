@@ -4,9 +4,7 @@ import java.util.List;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.storage.StateSnapshotSink;
 
-/**
- * A writer of imported accounts into the table of an {@link AuthStore}.
- */
+/** A writer of imported accounts into the table of an {@link AuthStore}. */
 public final class AccountRows {
     public static final String TABLE = "accounts";
 
@@ -18,9 +16,7 @@ public final class AccountRows {
         sink.table(TABLE);
     }
 
-    /**
- * Writes the global auth settings; see {@link Accounts}.
- */
+    /** Writes the global auth settings; see {@link Accounts}. */
     public void header(boolean enabled, long revision, long disabledAt) {
         var header = new Accounts.Header(enabled, revision, disabledAt);
         if (!header.equals(Accounts.Header.FIRST)) {

@@ -4,11 +4,9 @@ import static turtlelab.node.state.auth.Accounts.ROOT;
 
 import java.util.Optional;
 import turtlelab.node.state.Rejection;
-import turtlelab.node.state.kv.KeyRange;
+import turtlelab.node.state.mvcc.KeyRange;
 
-/**
- * A validator of account changes, with etcd's checks in etcd's order.
- */
+/** A validator of account changes, with etcd's checks in etcd's order. */
 record AccountValidator(Accounts accounts) {
     Optional<Rejection> rejection(AccountChange change) {
         return switch (change) {
@@ -39,7 +37,8 @@ record AccountValidator(Accounts accounts) {
                                     Rejection.INVALID_AUTH_CHANGE)
                             .or(() -> noRole(role));
             case AccountChange.RevokePermission(var role, var range) ->
-                    noRole(role).or(() -> unless(hasPermission(role, range), Rejection.NOT_PERMITTED));
+                    noRole(role)
+                            .or(() -> unless(hasPermission(role, range), Rejection.NOT_PERMITTED));
         };
     }
 

@@ -8,13 +8,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import turtlelab.node.base.Bytes;
 
-/**
- * An immutable snapshot of all users and roles.
- */
+/** An immutable snapshot of all users and roles. */
 public final class Accounts {
-    /**
- * The name of the required user, and of the implicit role that allows everything.
- */
+    /** The name of the required user, and of the implicit role that allows everything. */
     public static final String ROOT = "root";
 
     static final Comparator<String> BY_BYTES = Comparator.comparing(Bytes::utf8);
@@ -24,16 +20,15 @@ public final class Accounts {
     private final Map<String, Scope> scopes = new ConcurrentHashMap<>();
 
     /**
- * The global auth settings.
- * @param disabledAt the revision at which auth was last disabled, which invalidated all tokens
- */
+     * The global auth settings.
+     *
+     * @param disabledAt the revision at which auth was last disabled, which invalidated all tokens
+     */
     record Header(boolean enabled, long revision, long disabledAt) {
         static final Header FIRST = new Header(false, 1, 0);
     }
 
-    /**
- * The combined permissions of a user's roles.
- */
+    /** The combined permissions of a user's roles. */
     record Scope(KeyRangeSet reads, KeyRangeSet writes) {}
 
     Accounts(Header header, Map<String, AuthUser> users, Map<String, List<Permission>> roles) {
@@ -47,8 +42,9 @@ public final class Accounts {
     }
 
     /**
- * Whether a request's user may matter: once a user exists, an unapplied entry may have enabled auth.
- */
+     * Whether a request's user may matter: once a user exists, an unapplied entry may have enabled
+     * auth.
+     */
     public boolean areInUse() {
         return !users.isEmpty();
     }
@@ -58,9 +54,7 @@ public final class Accounts {
         return header.revision();
     }
 
-    /**
- * The revision at which auth was last disabled, which invalidated all tokens.
- */
+    /** The revision at which auth was last disabled, which invalidated all tokens. */
     public long disabledAt() {
         return header.disabledAt();
     }
@@ -69,9 +63,7 @@ public final class Accounts {
         return Optional.ofNullable(users.get(name));
     }
 
-    /**
- * The role's permissions, sorted by start key.
- */
+    /** The role's permissions, sorted by start key. */
     public Optional<List<Permission>> role(String name) {
         return Optional.ofNullable(roles.get(name));
     }
@@ -84,9 +76,7 @@ public final class Accounts {
         return roles.keySet().stream().sorted(BY_BYTES).toList();
     }
 
-    /**
- * Whether a token issued at that auth revision is still valid.
- */
+    /** Whether a token issued at that auth revision is still valid. */
     boolean isLoginValid(String name, long revision) {
         var user = users.get(name);
         return user != null && revision >= Math.max(user.since(), header.disabledAt());

@@ -9,12 +9,10 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.state.Rejection;
-import turtlelab.node.state.kv.KeyRange;
+import turtlelab.node.state.mvcc.KeyRange;
 import turtlelab.node.storage.StorageTable;
 
-/**
- * A store of users and roles, in a table keyed by a type letter and a name. Apply thread.
- */
+/** A store of users and roles, in a table keyed by a type letter and a name. Apply thread. */
 public final class AuthStore {
     static final char HEADER = 'h';
     static final char USER = 'u';
@@ -26,9 +24,7 @@ public final class AuthStore {
     private long checksum;
     private volatile Accounts current;
 
-    /**
- * Loads the accounts from the table.
- */
+    /** Loads the accounts from the table. */
     public AuthStore(StorageTable table) {
         this.table = table;
         for (var entries = table.from(Bytes.EMPTY); entries.next(); ) {
@@ -47,9 +43,7 @@ public final class AuthStore {
         return checksum;
     }
 
-    /**
- * Returns the rejection, or empty on success.
- */
+    /** Returns the rejection, or empty on success. */
     public Optional<Rejection> apply(AccountChange change) {
         var rejection = new AccountValidator(current).rejection(change);
         if (rejection.isEmpty()) {
@@ -104,13 +98,12 @@ public final class AuthStore {
             }
             case AccountChange.GrantPermission(var role, var given) ->
                     put(role, Stream.concat(without(role, given.range()), Stream.of(given)));
-            case AccountChange.RevokePermission(var role, var range) -> put(role, without(role, range));
+            case AccountChange.RevokePermission(var role, var range) ->
+                    put(role, without(role, range));
         }
     }
 
-    /**
- * The user before the current change.
- */
+    /** The user before the current change. */
     private AuthUser user(String name) {
         return current.user(name).orElseThrow();
     }
@@ -131,9 +124,7 @@ public final class AuthStore {
                         permissions.sorted(Comparator.comparing(it -> it.range().key())).toList()));
     }
 
-    /**
- * Updates memory through the startup code path, so that it cannot diverge from the table.
- */
+    /** Updates memory through the startup code path, so that it cannot diverge from the table. */
     private void put(char kind, String name, Bytes value) {
         var key = Bytes.utf8(kind + name);
         remove(key);

@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 
 /**
  * A v3 user.
+ *
  * @param hash the password hash; empty for a certificate-only user
  * @param since the auth revision at which the password was set
  * @param roles sorted

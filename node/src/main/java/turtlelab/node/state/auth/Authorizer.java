@@ -4,18 +4,14 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.state.Rejection;
-import turtlelab.node.state.kv.KeyRange;
-import turtlelab.node.state.kv.Operation;
 import turtlelab.node.state.lease.Lease;
 import turtlelab.node.state.lease.LeaseView;
+import turtlelab.node.state.mvcc.KeyRange;
+import turtlelab.node.state.mvcc.Operation;
 
-/**
- * The single RBAC check for log entries, reads, watches and all other calls.
- */
+/** The single RBAC check for log entries, reads, watches and all other calls. */
 public record Authorizer(Accounts accounts, LeaseView leases) {
-    /**
- * Empty if the request is allowed.
- */
+    /** Empty if the request is allowed. */
     public Optional<Rejection> rejection(AuthInfo authInfo, RequiredPermission required) {
         if (!accounts.enabled() || required == RequiredPermission.Level.ANYBODY) {
             return Optional.empty();
@@ -27,7 +23,8 @@ public record Authorizer(Accounts accounts, LeaseView leases) {
             case CERTIFICATE -> ofUser(authInfo.name(), required);
             case LOGIN -> ofLogin(authInfo, required);
             case JWT ->
-                    required instanceof RequiredPermission.Keys && authInfo.revision() < accounts.revision()
+                    required instanceof RequiredPermission.Keys
+                                    && authInfo.revision() < accounts.revision()
                             ? Optional.of(Rejection.OLD_AUTH_REVISION)
                             : ofLogin(authInfo, required);
         };
@@ -94,6 +91,7 @@ public record Authorizer(Accounts accounts, LeaseView leases) {
     }
 
     private static boolean covers(KeyRangeSet ranges, @Nullable Lease lease) {
-        return lease == null || lease.keys().stream().map(KeyRange::single).allMatch(ranges::covers);
+        return lease == null
+                || lease.keys().stream().map(KeyRange::single).allMatch(ranges::covers);
     }
 }

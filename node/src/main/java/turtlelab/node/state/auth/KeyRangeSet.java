@@ -6,15 +6,14 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.state.kv.KeyRange;
+import turtlelab.node.state.mvcc.KeyRange;
 
 /**
- * A union of key ranges. Adjacent ranges merge: {@code [m,n)} and {@code [n,o)} cover {@code [m,o)}.
+ * A union of key ranges. Adjacent ranges merge: {@code [m,n)} and {@code [n,o)} cover {@code
+ * [m,o)}.
  */
 final class KeyRangeSet {
-    /**
- * Marks an open end; no non-empty range ends at the empty key.
- */
+    /** Marks an open end; no non-empty range ends at the empty key. */
     private static final Bytes UNBOUNDED = Bytes.EMPTY;
 
     private final NavigableMap<Bytes, Bytes> ends = new TreeMap<>();

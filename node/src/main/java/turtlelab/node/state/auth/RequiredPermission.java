@@ -2,36 +2,26 @@ package turtlelab.node.state.auth;
 
 import java.util.List;
 import turtlelab.node.state.Command;
-import turtlelab.node.state.kv.KeyRange;
-import turtlelab.node.state.kv.Operation;
-import turtlelab.node.state.kv.RangeOptions;
+import turtlelab.node.state.mvcc.KeyRange;
+import turtlelab.node.state.mvcc.Operation;
+import turtlelab.node.state.mvcc.RangeOptions;
 
-/**
- * The permission that a request requires, in any API.
- */
+/** The permission that a request requires, in any API. */
 public sealed interface RequiredPermission {
-    /**
- * A requirement on the user only.
- */
+    /** A requirement on the user only. */
     enum Level implements RequiredPermission {
         ANYBODY,
         ANY_USER,
         ROOT
     }
 
-    /**
- * Permission for every part of an operation tree, whether or not that branch runs.
- */
+    /** Permission for every part of an operation tree, whether or not that branch runs. */
     record Keys(Operation operation) implements RequiredPermission {}
 
-    /**
- * Write permission for every key attached to a lease.
- */
+    /** Write permission for every key attached to a lease. */
     record OfLease(long id) implements RequiredPermission {}
 
-    /**
- * Read permission for every key attached to any lease.
- */
+    /** Read permission for every key attached to any lease. */
     record AllLeases() implements RequiredPermission {}
 
     /** To be this user. */
@@ -55,8 +45,9 @@ public sealed interface RequiredPermission {
     }
 
     /**
- * The permission for a log entry. Unrestricted entries are internal, or authorized before they are proposed.
- */
+     * The permission for a log entry. Unrestricted entries are internal, or authorized before they
+     * are proposed.
+     */
     static RequiredPermission of(Command command) {
         return switch (command) {
             case Command.Authenticated(_, var inner) -> of(inner);

@@ -1,5 +1,6 @@
 /**
- * Users and roles of the v3 API, and their authorization by {@link turtlelab.node.state.auth.Authorizer}.
+ * Users and roles of the v3 API, and their authorization by {@link
+ * turtlelab.node.state.auth.Authorizer}.
  */
 @NullMarked
 package turtlelab.node.state.auth;

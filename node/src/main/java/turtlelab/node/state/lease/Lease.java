@@ -5,7 +5,8 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import turtlelab.node.base.Bytes;
 
 /**
- * A granted lease. Only the leader tracks its remaining time, since the replicated state has no clock.
+ * A granted lease. Only the leader tracks its remaining time, since the replicated state has no
+ * clock.
  */
 public final class Lease {
     private final long number;
@@ -19,9 +20,7 @@ public final class Lease {
         this.ttlSeconds = ttlSeconds;
     }
 
-    /**
- * Its sequence number on this member; meaningless on others.
- */
+    /** Its sequence number on this member; meaningless on others. */
     public long number() {
         return number;
     }
@@ -30,16 +29,12 @@ public final class Lease {
         return id;
     }
 
-    /**
- * The time to live after a grant or keepalive.
- */
+    /** The time to live after a grant or keepalive. */
     public long ttlSeconds() {
         return ttlSeconds;
     }
 
-    /**
- * The attached keys, ascending; any thread.
- */
+    /** The attached keys, ascending; any thread. */
     public List<Bytes> keys() {
         return List.copyOf(keys);
     }

@@ -14,24 +14,25 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.DurationHistogram;
 import turtlelab.node.state.Rejection;
-import turtlelab.node.state.kv.KvStore;
+import turtlelab.node.state.mvcc.KvStore;
 import turtlelab.node.storage.StorageTable;
 
 /**
- * A store of leases and their attached keys. Only id and TTL are on disk. A key is attached to the lease of its newest version, so attachments are rebuilt by the scan that opens the {@link KvStore}. <p>Only the apply thread changes it. A put without a lease costs one map lookup, and only while some key has a lease.
+ * A store of leases and their attached keys. Only id and TTL are on disk. A key is attached to the
+ * lease of its newest version, so attachments are rebuilt by the scan that opens the {@link
+ * KvStore}.
+ *
+ * <p>Only the apply thread changes it. A put without a lease costs one map lookup, and only while
+ * some key has a lease.
  */
 public final class LeaseStore implements KvStore.LeaseTracker, LeaseView {
-    /**
- * Maps each id to its TTL in seconds, both as eight bytes.
- */
+    /** Maps each id to its TTL in seconds, both as eight bytes. */
     public static final String TABLE = "leases";
 
     /** The longest TTL, as in etcd: about 285 years. */
     public static final long MAX_TTL_SECONDS = 9_000_000_000L;
 
-    /**
- * Histogram buckets from one to eight million seconds, as in etcd.
- */
+    /** Histogram buckets from one to eight million seconds, as in etcd. */
     private static final int TTL_BOUNDS = 24;
 
     private final StorageTable table;
@@ -51,9 +52,7 @@ public final class LeaseStore implements KvStore.LeaseTracker, LeaseView {
         }
     }
 
-    /**
- * Adds a lease. Returns the rejection, or empty on success.
- */
+    /** Adds a lease. Returns the rejection, or empty on success. */
     public Optional<Rejection> grant(long id, long ttlSeconds) {
         if (id == 0) {
             return Optional.of(Rejection.LEASE_NOT_FOUND);
@@ -72,9 +71,10 @@ public final class LeaseStore implements KvStore.LeaseTracker, LeaseView {
     }
 
     /**
- * Revokes a lease. Returns the rejection, or empty on success.
- * @param deletion deletes its keys, given in ascending order, in one revision
- */
+     * Revokes a lease. Returns the rejection, or empty on success.
+     *
+     * @param deletion deletes its keys, given in ascending order, in one revision
+     */
     public Optional<Rejection> revoke(long id, Consumer<List<Bytes>> deletion) {
         var lease = byId.get(id);
         if (lease == null) {
@@ -144,16 +144,12 @@ public final class LeaseStore implements KvStore.LeaseTracker, LeaseView {
         checksum += mixed(lease);
     }
 
-    /**
- * An order-independent checksum of the granted ids and TTLs. Apply thread.
- */
+    /** An order-independent checksum of the granted ids and TTLs. Apply thread. */
     public long checksum() {
         return checksum;
     }
 
-    /**
- * MurmurHash3's finalizer, since sums of similar numbers would collide too easily.
- */
+    /** MurmurHash3's finalizer, since sums of similar numbers would collide too easily. */
     private static long mixed(Lease lease) {
         long mixed = lease.id() * 0x9e3779b97f4a7c15L + lease.ttlSeconds();
         mixed = (mixed ^ (mixed >>> 33)) * 0xff51afd7ed558ccdL;

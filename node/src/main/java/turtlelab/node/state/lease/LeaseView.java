@@ -12,17 +12,13 @@ public interface LeaseView {
     /** Null when there is no such lease. */
     @Nullable Lease find(long id);
 
-    /**
- * The leases with at least this {@link Lease#number number}, in order.
- */
+    /** The leases with at least this {@link Lease#number number}, in order. */
     Collection<Lease> grantedFrom(long number);
 
     /** How many there are. */
     int count();
 
-    /**
- * Counters since this member opened its state.
- */
+    /** Counters since this member opened its state. */
     Counts counts();
 
     /**

@@ -1,6 +1,4 @@
-/**
- * Leases as replicated state: ids, TTLs and attached keys.
- */
+/** Leases as replicated state: ids, TTLs and attached keys. */
 @NullMarked
 package turtlelab.node.state.lease;
 

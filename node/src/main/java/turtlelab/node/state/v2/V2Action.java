@@ -1,8 +1,6 @@
 package turtlelab.node.state.v2;
 
-/**
- * The action of a v2 event, with etcd's name for it.
- */
+/** The action of a v2 event, with etcd's name for it. */
 public enum V2Action {
     GET("get"),
     SET("set"),
@@ -27,9 +25,7 @@ public enum V2Action {
         };
     }
 
-    /**
- * The name on the wire.
- */
+    /** The name on the wire. */
     public String wireName() {
         return wireName;
     }

@@ -29,12 +29,11 @@ public sealed interface V2Command {
     record CompareAndDelete(String path, Condition condition) implements V2Command {}
 
     /**
- * Deletes up to {@link #MAX_KEYS} keys that expire at or before the given time, soonest first; the proposer checks whether more are due. {@code path} is the root.
- */
+     * Deletes up to {@link #MAX_KEYS} keys that expire at or before the given time, soonest first;
+     * the proposer checks whether more are due. {@code path} is the root.
+     */
     record Expire(String path, long untilMillis) implements V2Command {
-        /**
- * Bounds the time that one log entry takes to apply.
- */
+        /** Bounds the time that one log entry takes to apply. */
         public static final int MAX_KEYS = 500;
 
         public Expire(long untilMillis) {
@@ -70,13 +69,9 @@ public sealed interface V2Command {
         }
     }
 
-    /**
- * A precondition; a null {@code value} and an {@code index} of 0 are not checked.
- */
+    /** A precondition; a null {@code value} and an {@code index} of 0 are not checked. */
     record Condition(@Nullable String value, long index) {
-        /**
- * The failed parts in etcd's format, {@code [given != actual]}; empty if all hold.
- */
+        /** The failed parts in etcd's format, {@code [given != actual]}; empty if all hold. */
         public String mismatch(String actualValue, long actualIndex) {
             var byValue =
                     value == null || value.equals(actualValue) ? "" : part(value, actualValue);

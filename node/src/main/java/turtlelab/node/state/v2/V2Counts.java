@@ -3,7 +3,8 @@ package turtlelab.node.state.v2;
 import java.util.EnumMap;
 
 /**
- * Success and failure counters per action since this member started (etcd's store statistics). Not replicated. The apply thread counts; readers get copies.
+ * Success and failure counters per action since this member started (etcd's store statistics). Not
+ * replicated. The apply thread counts; readers get copies.
  */
 public final class V2Counts {
     private final EnumMap<V2Action, Long> successes;

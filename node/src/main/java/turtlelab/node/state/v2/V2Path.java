@@ -50,9 +50,7 @@ public final class V2Path {
         return path.isEmpty() ? ROOT : path.toString();
     }
 
-    /**
- * Whether a path is a strict descendant of another.
- */
+    /** Whether a path is a strict descendant of another. */
     public static boolean isBelow(String path, String ancestor) {
         return ancestor.equals(ROOT)
                 ? !path.equals(ROOT)
@@ -78,9 +76,7 @@ public final class V2Path {
         return left.length() - right.length();
     }
 
-    /**
- * In UTF-8 order, surrogate pairs sort after all other characters.
- */
+    /** In UTF-8 order, surrogate pairs sort after all other characters. */
     private static char byteRank(char c) {
         if (c < Character.MIN_SURROGATE) {
             return c;

@@ -3,13 +3,9 @@ package turtlelab.node.state.v2;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A result of the v2 tree: one of etcd's events or errors.
- */
+/** A result of the v2 tree: one of etcd's events or errors. */
 public sealed interface V2Result {
-    /**
- * The tree's index at the time of the result.
- */
+    /** The tree's index at the time of the result. */
     long index();
 
     /**
@@ -20,9 +16,7 @@ public sealed interface V2Result {
      */
     record Event(V2Action action, Node node, @Nullable Node previous, boolean refresh, long index)
             implements V2Result {
-        /**
- * Whether a key was created, for which etcd returns 201.
- */
+        /** Whether a key was created, for which etcd returns 201. */
         public boolean created() {
             return action == V2Action.CREATE || (action == V2Action.SET && previous == null);
         }
@@ -35,12 +29,13 @@ public sealed interface V2Result {
     record Error(V2Code code, String cause, long index) implements V2Result {}
 
     /**
- * A file or a directory in a response.
- * @param key the whole path; empty for the root
- * @param value null when deleted or a directory
- * @param expiresAtMillis 0 for never
- * @param nodes null when not listed
- */
+     * A file or a directory in a response.
+     *
+     * @param key the whole path; empty for the root
+     * @param value null when deleted or a directory
+     * @param expiresAtMillis 0 for never
+     * @param nodes null when not listed
+     */
     record Node(
             String key,
             @Nullable String value,

@@ -1,8 +1,6 @@
 package turtlelab.node.state.v2;
 
-/**
- * An immutable, thread-safe snapshot of the v2 tree.
- */
+/** An immutable, thread-safe snapshot of the v2 tree. */
 public interface V2View {
     /** The tree's index at this moment. */
     long index();
@@ -18,9 +16,11 @@ public interface V2View {
     V2Result get(String path, boolean recursive, boolean sorted);
 
     /**
- * The first matching event at or after an index. As in etcd, the last thousand changes of all keys are retained.
- * @param from at least 1; may be in the future
- */
+     * The first matching event at or after an index. As in etcd, the last thousand changes of all
+     * keys are retained.
+     *
+     * @param from at least 1; may be in the future
+     */
     V2WatchResult next(V2WatchFilter filter, long from);
 
     /**

@@ -1,6 +1,4 @@
-/**
- * The types of the v2 key space: commands, events, errors and views. Subpackages implement it.
- */
+/** The types of the v2 key space: commands, events, errors and views. Subpackages implement it. */
 @NullMarked
 package turtlelab.node.state.v2;
 

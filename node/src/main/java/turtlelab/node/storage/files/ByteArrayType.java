@@ -6,9 +6,7 @@ import org.h2.mvstore.DataUtils;
 import org.h2.mvstore.WriteBuffer;
 import org.h2.mvstore.type.BasicDataType;
 
-/**
- * An MVStore data type for byte arrays: a length, then the bytes; ordered unsigned.
- */
+/** An MVStore data type for byte arrays: a length, then the bytes; ordered unsigned. */
 public final class ByteArrayType extends BasicDataType<byte[]> {
     public static final ByteArrayType TYPE = new ByteArrayType();
 
@@ -20,8 +18,8 @@ public final class ByteArrayType extends BasicDataType<byte[]> {
     }
 
     /**
- * Sampling underestimates badly when a few values are a thousand times larger than the rest.
- */
+     * Sampling underestimates badly when a few values are a thousand times larger than the rest.
+     */
     @Override
     public boolean isMemoryEstimationAllowed() {
         return false;

@@ -9,7 +9,11 @@ import org.h2.mvstore.SFChunk;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An MVStore file store on a {@link StateFile}. Recovery sees only commits made through {@link #commit}; writes that MVStore makes on its own are ignored. <p>After a failed write, sync or truncation, all later ones fail: the disk's content is unknown, and the OS may report the error only once.
+ * An MVStore file store on a {@link StateFile}. Recovery sees only commits made through {@link
+ * #commit}; writes that MVStore makes on its own are ignored.
+ *
+ * <p>After a failed write, sync or truncation, all later ones fail: the disk's content is unknown,
+ * and the OS may report the error only once.
  */
 public final class ChunkFile extends DeterministicFileStore {
     private final StateFile file;
@@ -18,15 +22,16 @@ public final class ChunkFile extends DeterministicFileStore {
     private final Object syncing = new Object();
     private volatile @Nullable Throwable failure;
 
-    /**
- * Takes ownership of the file.
- */
+    /** Takes ownership of the file. */
     public ChunkFile(StateFile file, String name, int cacheMegabytes) throws IOException {
         super(cacheMegabytes);
         this.file = file;
         this.slots = new SuperblockSlots(file);
         var superblock = slots.find();
-        var isEmpty = superblock == null ? file.size() <= SuperblockSlots.BYTES : superblock.version() == 0;
+        var isEmpty =
+                superblock == null
+                        ? file.size() <= SuperblockSlots.BYTES
+                        : superblock.version() == 0;
         this.found = isEmpty ? null : superblock;
         init(name, false);
         if (isEmpty) {
@@ -35,9 +40,7 @@ public final class ChunkFile extends DeterministicFileStore {
         setSize(file.size());
     }
 
-    /**
- * Commits all changes and makes them the recovery point. Writer thread only.
- */
+    /** Commits all changes and makes them the recovery point. Writer thread only. */
     @Override
     public void commit() {
         getMvStore().commit();
@@ -72,9 +75,7 @@ public final class ChunkFile extends DeterministicFileStore {
         return bytes.flip();
     }
 
-    /**
- * Skips MVStore's header, which {@link SuperblockSlots} replaces.
- */
+    /** Skips MVStore's header, which {@link SuperblockSlots} replaces. */
     @Override
     protected void writeFully(@Nullable SFChunk chunk, long position, ByteBuffer bytes) {
         int length = bytes.remaining();
@@ -115,8 +116,9 @@ public final class ChunkFile extends DeterministicFileStore {
     }
 
     /**
- * Forces recovery to start at the superblock. MVStore would scan to the end of the file for newer commits, so it is shown a file with only the header.
- */
+     * Forces recovery to start at the superblock. MVStore would scan to the end of the file for
+     * newer commits, so it is shown a file with only the header.
+     */
     @Override
     protected void readStoreHeader(boolean recoveryMode) {
         var size = size();

@@ -10,7 +10,8 @@ import org.h2.mvstore.RandomAccessStore;
 import org.h2.mvstore.SFChunk;
 
 /**
- * An MVStore file store that compacts chunks without reading the clock, so that the same changes give the same file. Unused chunks are freed immediately, whatever their age.
+ * An MVStore file store that compacts chunks without reading the clock, so that the same changes
+ * give the same file. Unused chunks are freed immediately, whatever their age.
  */
 abstract class DeterministicFileStore extends RandomAccessStore {
     private static final int NO_RETENTION = -1;
@@ -20,20 +21,14 @@ abstract class DeterministicFileStore extends RandomAccessStore {
         super(Map.of("cacheSize", cacheMegabytes));
     }
 
-    /**
- * Commits all changes and makes them the recovery point.
- */
+    /** Commits all changes and makes them the recovery point. */
     abstract void commit();
 
-    /**
- * Disabled during a commit, since it would need a sync first.
- */
+    /** Disabled during a commit, since it would need a sync first. */
     @Override
     protected void shrinkStoreIfPossible(int minPercent) {}
 
-    /**
- * Like MVStore's version, but without its interruptible lock wait of at most 10 ms.
- */
+    /** Like MVStore's version, but without its interruptible lock wait of at most 10 ms. */
     @Override
     public boolean compact(int targetFillRate, int write) {
         if (!hasPersistentData() || getChunksFillRate() >= targetFillRate) {
@@ -45,8 +40,9 @@ abstract class DeterministicFileStore extends RandomAccessStore {
     }
 
     /**
- * Moves chunks from the end of the file to earlier free space. The old space is kept until the move is durable. Runs one round, so that no clock decides its progress.
- */
+     * Moves chunks from the end of the file to earlier free space. The old space is kept until the
+     * move is durable. Runs one round, so that no clock decides its progress.
+     */
     @Override
     protected void compactStore(int targetFillRate, long millis, int write, MVStore store) {
         setRetentionTime(NO_RETENTION);
@@ -58,7 +54,8 @@ abstract class DeterministicFileStore extends RandomAccessStore {
             sync();
         }
         var vacated = new ArrayList<Superblock.Extent>();
-        store.executeFilestoreOperation(() -> vacated.addAll(moveToFront(write / Superblock.BLOCK)));
+        store.executeFilestoreOperation(
+                () -> vacated.addAll(moveToFront(write / Superblock.BLOCK)));
         if (!vacated.isEmpty()) {
             commit();
             sync();
@@ -115,9 +112,7 @@ abstract class DeterministicFileStore extends RandomAccessStore {
         super.initializeStoreHeader(NO_TIME);
     }
 
-    /**
- * For a file without a timestamp, a time so late that none has elapsed since.
- */
+    /** For a file without a timestamp, a time so late that none has elapsed since. */
     @Override
     public long getCreationTime() {
         var created = super.getCreationTime();

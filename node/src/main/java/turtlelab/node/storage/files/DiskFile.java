@@ -17,14 +17,17 @@ import java.util.concurrent.Semaphore;
 import turtlelab.node.base.DiskErrors;
 
 /**
- * A real file that a thread interrupt cannot close. <p>Java closes a FileChannel for all threads when one reader is interrupted, so this class uses uninterruptible I/O. Each reader borrows a handle, because a handle has one position. All handles are opened up front, since the name may later refer to another file, and closed together, since on Linux closing any of them releases the process's lock on the file.
+ * A real file that a thread interrupt cannot close.
+ *
+ * <p>Java closes a FileChannel for all threads when one reader is interrupted, so this class uses
+ * uninterruptible I/O. Each reader borrows a handle, because a handle has one position. All handles
+ * are opened up front, since the name may later refer to another file, and closed together, since
+ * on Linux closing any of them releases the process's lock on the file.
  */
 final class DiskFile implements StateFile {
     private static final int HANDLES = 8;
 
-    /**
- * Checked before opening a file, since closing a second handle would release the lock.
- */
+    /** Checked before opening a file, since closing a second handle would release the lock. */
     private static final Set<Object> OPEN = ConcurrentHashMap.newKeySet();
 
     private final Path path;

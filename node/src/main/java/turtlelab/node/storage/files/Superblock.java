@@ -11,7 +11,9 @@ import org.h2.mvstore.DataUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pointer to the chunk of the commit that recovery starts from. It begins with MVStore's own header, so that MVStore's tools can open the file too.
+ * A pointer to the chunk of the commit that recovery starts from. It begins with MVStore's own
+ * header, so that MVStore's tools can open the file too.
+ *
  * @param version of the commit, 0 for an empty file
  * @param chunk the chunk's id
  * @param block the chunk's position
@@ -24,16 +26,12 @@ record Superblock(long version, int chunk, long block, List<Extent> unsynced) {
     private static final int HEADER = 256;
     private static final int FIXED = HEADER + 2 * Long.BYTES + 3 * Integer.BYTES;
 
-    /**
- * The maximum number of extents that fit into this many bytes.
- */
+    /** The maximum number of extents that fit into this many bytes. */
     static int maxExtents(int bytes) {
         return (bytes - FIXED) / Extent.BYTES;
     }
 
-    /**
- * A run of blocks and the checksum of their content.
- */
+    /** A run of blocks and the checksum of their content. */
     record Extent(int block, int blocks, int sum) {
         private static final int BYTES = 3 * Integer.BYTES;
 
@@ -77,9 +75,7 @@ record Superblock(long version, int chunk, long block, List<Extent> unsynced) {
         return true;
     }
 
-    /**
- * One of the two header blocks, as MVStore expects it.
- */
+    /** One of the two header blocks, as MVStore expects it. */
     byte[] header() {
         var fields = new HashMap<String, Object>();
         fields.put("H", 2);
@@ -107,9 +103,7 @@ record Superblock(long version, int chunk, long block, List<Extent> unsynced) {
         return buffer.putInt(sum(buffer.duplicate().flip())).flip();
     }
 
-    /**
- * Accepts any bytes; null if they are invalid or a torn write.
- */
+    /** Accepts any bytes; null if they are invalid or a torn write. */
     static @Nullable Superblock decoded(ByteBuffer slot) {
         var from = slot.position();
         slot.position(from + HEADER);

@@ -8,7 +8,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first two blocks of a file, which point to the commit that recovery starts from. <p>A power loss drops any part of the unsynced data, and MVStore cannot detect a chunk with a missing middle, so it is given its starting point. Two alternating slots hold the newest synced commit; each is written only after its data is durable. Two hint slots hold the newest commit of all, with checksums of everything written since that sync. That commit is intact after a kill, and may be after a power loss.
+ * The first two blocks of a file, which point to the commit that recovery starts from.
+ *
+ * <p>A power loss drops any part of the unsynced data, and MVStore cannot detect a chunk with a
+ * missing middle, so it is given its starting point. Two alternating slots hold the newest synced
+ * commit; each is written only after its data is durable. Two hint slots hold the newest commit of
+ * all, with checksums of everything written since that sync. That commit is intact after a kill,
+ * and may be after a power loss.
  */
 final class SuperblockSlots {
     static final int BYTES = 2 * Superblock.BLOCK;
@@ -29,15 +35,16 @@ final class SuperblockSlots {
         this.file = file;
     }
 
-    /**
- * The newest intact commit; null for a file without superblocks.
- */
+    /** The newest intact commit; null for a file without superblocks. */
     @Nullable Superblock find() throws IOException {
         var blocks = ByteBuffer.allocate(BYTES);
         file.read(0, blocks.limit((int) Math.min(BYTES, file.size())));
         blocks.clear();
         var synced = Stream.of(0, 1).map(i -> at(blocks, i * Superblock.BLOCK, SECTOR)).toList();
-        var hints = Stream.of(0, 1).map(i -> at(blocks, i * Superblock.BLOCK + HINT_OFFSET, HINT_OFFSET)).toList();
+        var hints =
+                Stream.of(0, 1)
+                        .map(i -> at(blocks, i * Superblock.BLOCK + HINT_OFFSET, HINT_OFFSET))
+                        .toList();
         durable = newer(synced.getFirst(), synced.getLast());
         nextSlot = durable != null && durable.equals(synced.getFirst()) ? 1 : 0;
         var found = durable;
@@ -55,8 +62,9 @@ final class SuperblockSlots {
     }
 
     /**
- * Rewrites the recovered data in place. After a failed sync it may be only in the page cache, where the next sync would skip it.
- */
+     * Rewrites the recovered data in place. After a failed sync it may be only in the page cache,
+     * where the next sync would skip it.
+     */
     private void rewriteRecovered() throws IOException {
         for (var extent : unsynced) {
             var found = ByteBuffer.allocate(extent.length());
@@ -72,10 +80,9 @@ final class SuperblockSlots {
         return found == null || note.version() > found.version();
     }
 
-    /**
- * The first wins a tie.
- */
-    private static @Nullable Superblock newer(@Nullable Superblock one, @Nullable Superblock other) {
+    /** The first wins a tie. */
+    private static @Nullable Superblock newer(
+            @Nullable Superblock one, @Nullable Superblock other) {
         if (one == null || other == null) {
             return one == null ? other : one;
         }
@@ -86,9 +93,7 @@ final class SuperblockSlots {
         return Superblock.decoded(blocks.duplicate().limit(from + length).position(from));
     }
 
-    /**
- * Empties the file and forgets its commits.
- */
+    /** Empties the file and forgets its commits. */
     void reset() throws IOException {
         file.truncate(0);
         newest = Superblock.EMPTY;
@@ -96,18 +101,14 @@ final class SuperblockSlots {
         unsynced.clear();
     }
 
-    /**
- * Adopts a commit found without a superblock; the next sync records it.
- */
+    /** Adopts a commit found without a superblock; the next sync records it. */
     synchronized void adopt(Superblock commit) {
         if (durable == null && newest.version() == 0) {
             newest = commit;
         }
     }
 
-    /**
- * Writes outside the header, over data that is no longer needed.
- */
+    /** Writes outside the header, over data that is no longer needed. */
     void write(long position, ByteBuffer bytes) throws IOException {
         var extent = Superblock.Extent.of(position, bytes);
         synchronized (this) {
@@ -119,17 +120,13 @@ final class SuperblockSlots {
         }
     }
 
-    /**
- * Records a commit that recovery may start from.
- */
+    /** Records a commit that recovery may start from. */
     synchronized void committed(Superblock commit) throws IOException {
         newest = commit;
         writeHint();
     }
 
-    /**
- * Makes the newest commit durable. One thread at a time.
- */
+    /** Makes the newest commit durable. One thread at a time. */
     void sync() throws IOException {
         Superblock target;
         List<Superblock.Extent> covered;
@@ -149,9 +146,7 @@ final class SuperblockSlots {
         }
     }
 
-    /**
- * Truncates the file, whose tail is no longer needed.
- */
+    /** Truncates the file, whose tail is no longer needed. */
     synchronized void truncate(long size) throws IOException {
         if (unsynced.removeIf(extent -> (long) extent.end() * Superblock.BLOCK > size)) {
             writeHint();
@@ -159,9 +154,7 @@ final class SuperblockSlots {
         file.truncate(size);
     }
 
-    /**
- * Skipped if there is too much to list or to verify; recovery then uses an earlier commit.
- */
+    /** Skipped if there is too much to list or to verify; recovery then uses an earlier commit. */
     private void writeHint() throws IOException {
         var blocks = unsynced.stream().mapToInt(Superblock.Extent::blocks).sum();
         if (unsynced.size() <= MAX_UNSYNCED && blocks <= MAX_UNSYNCED_BLOCKS) {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.join.base.ThoroughMode;
+import turtlelab.common.base.ThoroughMode;
 import turtlelab.node.app.TestNode;
 import turtlelab.node.app.TurtledProcess;
 
@@ -45,9 +45,7 @@ final class FlagEffectsTest {
         }
     }
 
-    /**
- * Every HTTP/2 client then queues further calls by itself.
- */
+    /** Every HTTP/2 client then queues further calls by itself. */
     @Test
     void theStreamLimitIsAdvertisedToClients() throws Exception {
         try (var node = start(3, "--max-concurrent-streams=3");

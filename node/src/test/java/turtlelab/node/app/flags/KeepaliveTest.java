@@ -12,10 +12,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.node.oracle.InProcessNode;
+import turtlelab.node.differential.InProcessNode;
 
 /**
- * Tests the gRPC keepalive flags with a raw HTTP/2 client, which can ping or stay silent as no library would.
+ * Tests the gRPC keepalive flags with a raw HTTP/2 client, which can ping or stay silent as no
+ * library would.
  */
 class KeepaliveTest {
     private static final int SETTINGS = 4;
@@ -43,9 +44,7 @@ class KeepaliveTest {
             socket.getOutputStream().write(frame.array());
         }
 
-        /**
- * The payload of the next frame of this type; other frames are skipped.
- */
+        /** The payload of the next frame of this type; other frames are skipped. */
         byte[] next(int type, boolean isAck) throws IOException {
             var in = new DataInputStream(socket.getInputStream());
             while (true) {
@@ -59,9 +58,7 @@ class KeepaliveTest {
             }
         }
 
-        /**
- * Whether the connection closes, ignoring any frames before that.
- */
+        /** Whether the connection closes, ignoring any frames before that. */
         boolean closes() throws IOException {
             try {
                 socket.getInputStream().readAllBytes();

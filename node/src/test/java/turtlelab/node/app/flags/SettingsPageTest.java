@@ -8,11 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import turtlelab.node.house.Repository;
+import turtlelab.node.architecture.Repository;
 
-/**
- * Tests that the manual lists the same flags as the program's help.
- */
+/** Tests that the manual lists the same flags as the program's help. */
 class SettingsPageTest {
 
     private static final Path PAGE = Path.of("docs/settings.md");
@@ -33,7 +31,9 @@ class SettingsPageTest {
     }
 
     private static String tables() {
-        return NodeFlags.groups().stream().map(SettingsPageTest::table).collect(Collectors.joining());
+        return NodeFlags.groups().stream()
+                .map(SettingsPageTest::table)
+                .collect(Collectors.joining());
     }
 
     private static String table(NodeFlags.Group group) {

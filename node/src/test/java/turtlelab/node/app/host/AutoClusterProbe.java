@@ -5,17 +5,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import turtlelab.join.auto.AutoKeys;
-import turtlelab.join.auto.AutoClusterState;
-import turtlelab.join.auto.StoredKey;
-import turtlelab.join.cluster.GatewayCluster;
-import turtlelab.join.cluster.GatewayException;
-import turtlelab.join.cluster.RemoteKeySpace;
-import turtlelab.join.cluster.RemoteMember;
+import turtlelab.common.client.GatewayCluster;
+import turtlelab.common.client.GatewayException;
+import turtlelab.common.client.RemoteKeySpace;
+import turtlelab.common.client.RemoteMember;
+import turtlelab.common.membership.auto.AutoClusterState;
+import turtlelab.common.membership.auto.AutoKeys;
+import turtlelab.common.membership.auto.StoredKey;
 
-/**
- * A test client that reads an automatic cluster's state from any of several client URLs.
- */
+/** A test client that reads an automatic cluster's state from any of several client URLs. */
 record AutoClusterProbe(List<String> clients) {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
 
@@ -31,23 +29,17 @@ record AutoClusterProbe(List<String> clients) {
         return cluster().members();
     }
 
-    /**
- * The names of the voters.
- */
+    /** The names of the voters. */
     List<String> voters() throws IOException, GatewayException {
         return named(it -> !it.learner() && it.started());
     }
 
-    /**
- * The names of the learners; one that has not started has an empty name.
- */
+    /** The names of the learners; one that has not started has an empty name. */
     List<String> learners() throws IOException, GatewayException {
         return named(RemoteMember::learner);
     }
 
-    /**
- * Whether these are the voters and there are no learners.
- */
+    /** Whether these are the voters and there are no learners. */
     boolean consistsOf(List<String> names) throws IOException, GatewayException {
         var members = members();
         return members.stream().noneMatch(RemoteMember::learner)

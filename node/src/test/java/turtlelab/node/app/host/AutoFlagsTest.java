@@ -8,7 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import turtlelab.join.auto.MemberChooser;
+import turtlelab.common.membership.auto.MemberChooser;
 import turtlelab.node.app.NodeConfig;
 import turtlelab.node.app.auto.HostConfig;
 import turtlelab.node.app.auto.MgmtEnvironment;
@@ -21,7 +21,8 @@ class AutoFlagsTest {
     private static NodeConfig config(Map<String, String> environment, String... args)
             throws ConfigException {
         var line = FlagParser.parse(List.of(args)).values();
-        return NodeConfig.of(FlagSettings.of(line, MgmtEnvironment.translate(environment, line.keySet())));
+        return NodeConfig.of(
+                FlagSettings.of(line, MgmtEnvironment.translate(environment, line.keySet())));
     }
 
     private static HostConfig host(String... args) throws ConfigException {
@@ -110,11 +111,14 @@ class AutoFlagsTest {
                 "--no-server|--no-server needs --seeds",
                 "--min-size=0 --auto|--min-size: use 1 to 65535",
                 "--auto-lease=1s --auto|--auto-lease: use 2s or more",
-                "--auto --initial-cluster=a=http://b:1|cannot be combined with automatic clustering",
+                "--auto --initial-cluster=a=http://b:1|cannot be combined with automatic"
+                        + " clustering",
                 "--auto --wal-dir=/x|cannot be combined with automatic clustering",
                 "--seeds=ftp://x:1|--seeds: ",
-                "--seeds=https://x:1|--seeds https://x:1: automatic joining works over http:// only",
-                "--server-urls=https://127.0.0.1:1|--server-urls https://127.0.0.1:1: automatic joining works over http:// only",
+                "--seeds=https://x:1|--seeds https://x:1: automatic joining works over http://"
+                        + " only",
+                "--server-urls=https://127.0.0.1:1|--server-urls https://127.0.0.1:1: automatic"
+                        + " joining works over http:// only",
                 "--client-urls=127.0.0.1:5 --server-urls=127.0.0.1:5|both have http://127.0.0.1:5"
             })
     void invalidFlagsAreRejectedWithTheFix(String args, String refusal) {

@@ -21,26 +21,23 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import turtlelab.join.auto.AutoKeys;
-import turtlelab.join.base.ThoroughMode;
-import turtlelab.join.cluster.RemoteMember;
+import turtlelab.common.base.ThoroughMode;
+import turtlelab.common.client.RemoteMember;
+import turtlelab.common.membership.auto.AutoKeys;
 import turtlelab.node.app.TurtledProcess;
 
 /**
- * Tests hosts that form a cluster automatically, with real nodes and leases and short timeouts. The longest tests start first.
+ * Tests hosts that form a cluster automatically, with real nodes and leases and short timeouts. The
+ * longest tests start first.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AutomaticClusterTest {
     private static final Path ETCDCTL = Path.of("/usr/bin/etcdctl");
 
-    /**
- * For a host that will be killed, so that the others notice sooner.
- */
+    /** For a host that will be killed, so that the others notice sooner. */
     private static final String SHORT_LEASE = "--auto-lease=3s";
 
-    /**
- * For the hosts that detect the failure.
- */
+    /** For the hosts that detect the failure. */
     private static final String DEAD_SOON = "--dead-after=2s";
 
     @TempDir Path folder;
@@ -77,9 +74,7 @@ class AutomaticClusterTest {
         }
     }
 
-    /**
- * G11, G18: as the post's users type it; an invalid size is reported and changes nothing.
- */
+    /** G11, G18: as the post's users type it; an invalid size is reported and changes nothing. */
     @Test
     @Execution(CONCURRENT)
     void theSizeIsPutByTheRealEtcdctl() throws Exception {
@@ -187,9 +182,7 @@ class AutomaticClusterTest {
         }
     }
 
-    /**
- * Remote members would connect to their own machines.
- */
+    /** Remote members would connect to their own machines. */
     @Test
     @Execution(CONCURRENT)
     void aLoopbackAddressIsNotAdvertisedToRemoteMembers() throws Exception {
@@ -215,37 +208,26 @@ class AutomaticClusterTest {
         try (var fixture = new TestHostCluster(folder, 144)) {
             var host = fixture.host(1, "--seeds=127.8.144.9:2379");
             assertThat(host.result().get(20, TimeUnit.SECONDS).orElseThrow())
-                    .hasMessageContaining(
-                            "cannot advertise loopback URL http://127.8.144.1:2380")
+                    .hasMessageContaining("cannot advertise loopback URL http://127.8.144.1:2380")
                     .hasMessageContaining("set --server-urls to a routable address");
         } finally {
             far.stop(0);
         }
     }
 
-    /**
- * The phase that a joining host has reached.
- */
+    /** The phase that a joining host has reached. */
     enum Phase {
         /** It is a learner, and its server has not started. */
         NOMINATED,
-        /**
- * Its server runs as a learner.
- */
+        /** Its server runs as a learner. */
         JOINING,
-        /**
- * It has just been promoted.
- */
+        /** It has just been promoted. */
         PROMOTED,
-        /**
- * It was a voter, and has just been removed.
- */
+        /** It was a voter, and has just been removed. */
         LET_GO
     }
 
-    /**
- * SIGKILL for joining hosts, each in a later phase; the last one was already a follower.
- */
+    /** SIGKILL for joining hosts, each in a later phase; the last one was already a follower. */
     @Test
     @Order(3)
     @Execution(CONCURRENT)
@@ -275,10 +257,14 @@ class AutomaticClusterTest {
                     eventually("promoted", () -> clusterProbe.voters().contains(name));
                 }
                 victim.kill();
-                clusterProbe.keys().put("killed", name, 0); // the cluster keeps committing throughout
+                clusterProbe
+                        .keys()
+                        .put("killed", name, 0); // the cluster keeps committing throughout
                 clusterProbe.keys().delete(AutoKeys.PAUSED);
                 fixture.awaitVoters("h1", "h2");
-                eventually("left alone", () -> clusterProbe.state().flags().penalised().contains(name));
+                eventually(
+                        "left alone",
+                        () -> clusterProbe.state().flags().penalised().contains(name));
                 fixture.size("2");
             }
             assertThat(clusterProbe.keys().get("killed").orElseThrow().value())
@@ -286,24 +272,24 @@ class AutomaticClusterTest {
         }
     }
 
-    /**
- * The last phase includes all earlier ones.
- */
+    /** The last phase includes all earlier ones. */
     static List<Phase> phases() {
         var all = List.of(Phase.values());
         return all.subList(all.size() - ThoroughMode.times(1, all.size()), all.size());
     }
 
     /**
- * SIGKILL for the leader's host: the next leader completes or rolls back its change. It restarts without seeds, and must find its cluster instead of bootstrapping another.
- */
+     * SIGKILL for the leader's host: the next leader completes or rolls back its change. It
+     * restarts without seeds, and must find its cluster instead of bootstrapping another.
+     */
     @ParameterizedTest
     @MethodSource("phases")
     @Order(1)
     @Execution(CONCURRENT)
     void aLeaderKilledInAnyPhaseHasASuccessorThatContinues(Phase phase) throws Exception {
         var startBarrier = new StartBarrier();
-        try (var fixture = new TestHostCluster(folder, 150 + List.of(Phase.values()).indexOf(phase))) {
+        try (var fixture =
+                new TestHostCluster(folder, 150 + List.of(Phase.values()).indexOf(phase))) {
             var leader = fixture.process(1, "--ideal-cluster-size=3", SHORT_LEASE);
             fixture.host(2, fixture.seeds(), DEAD_SOON);
             fixture.host(3, fixture.seeds(), DEAD_SOON);
@@ -320,7 +306,8 @@ class AutomaticClusterTest {
             clusterProbe.keys().delete(AutoKeys.PAUSED);
             fixture.awaitVoters("h2", "h3", "h4");
             eventually("left alone", () -> clusterProbe.state().flags().penalised().contains("h1"));
-            assertThat(clusterProbe.keys().get("killed").orElseThrow().value()).isEqualTo(phase.name());
+            assertThat(clusterProbe.keys().get("killed").orElseThrow().value())
+                    .isEqualTo(phase.name());
 
             var back = fixture.process(1, SHORT_LEASE);
             eventually("h1 offers", () -> clusterProbe.offers("h1"));
@@ -331,10 +318,9 @@ class AutomaticClusterTest {
         }
     }
 
-    /**
- * Makes the leader add the fourth host, up to this phase.
- */
-    private static void advance(TestHostCluster fixture, StartBarrier startBarrier, Phase phase) throws Exception {
+    /** Makes the leader add the fourth host, up to this phase. */
+    private static void advance(TestHostCluster fixture, StartBarrier startBarrier, Phase phase)
+            throws Exception {
         var clusterProbe = fixture.probe();
         startBarrier.block();
         fixture.size("4");
@@ -344,7 +330,9 @@ class AutomaticClusterTest {
         }
         if (phase != Phase.NOMINATED) {
             startBarrier.open();
-            eventually("started", () -> clusterProbe.members().stream().allMatch(RemoteMember::started));
+            eventually(
+                    "started",
+                    () -> clusterProbe.members().stream().allMatch(RemoteMember::started));
         }
         if (phase == Phase.PROMOTED || phase == Phase.LET_GO) {
             eventually("promoted", () -> clusterProbe.voters().size() == 4);
@@ -355,9 +343,7 @@ class AutomaticClusterTest {
         }
     }
 
-    /**
- * Like a power failure: SIGKILL for all hosts, and each restarts from its data.
- */
+    /** Like a power failure: SIGKILL for all hosts, and each restarts from its data. */
     @Test
     @Execution(CONCURRENT)
     void allThatAreKilledAtOnceComeBackWithTheirData() throws Exception {
@@ -388,9 +374,7 @@ class AutomaticClusterTest {
         }
     }
 
-    /**
- * First all at once without deregistering, then gracefully one by one.
- */
+    /** First all at once without deregistering, then gracefully one by one. */
     @Test
     @Execution(CONCURRENT)
     void aWholeClusterThatHasStoppedComesBackWithItsData() throws Exception {

@@ -11,7 +11,8 @@ import turtlelab.node.app.ShutdownCause;
 import turtlelab.node.base.TimeSource;
 
 final class ShutdownCauseTest {
-    private final ShutdownCause shutdownCause = new ShutdownCause(Path.of("/data"), TimeSource.SYSTEM);
+    private final ShutdownCause shutdownCause =
+            new ShutdownCause(Path.of("/data"), TimeSource.SYSTEM);
 
     @Test
     void anInconsistentPeerDoesNotStopThisNode() {
@@ -19,9 +20,7 @@ final class ShutdownCauseTest {
         assertThat(shutdownCause.reason()).isNotDone();
     }
 
-    /**
- * Regression: a node on a full disk exited before its message was logged.
- */
+    /** Regression: a node on a full disk exited before its message was logged. */
     @Test
     void theReasonIsLoggedBeforeItIsPublished() {
         var exception = new RecordingException("a bug");
@@ -30,9 +29,7 @@ final class ShutdownCauseTest {
         assertThat(toldInTime).isCompletedWithValue(true);
     }
 
-    /**
- * One line for the operator; a stack trace would not help.
- */
+    /** One line for the operator; a stack trace would not help. */
     @Test
     void aFullDiskIsLoggedWithoutAStackTrace() {
         var exception = new RecordingException("No space left on device");
@@ -48,9 +45,7 @@ final class ShutdownCauseTest {
         assertThat(shutdownCause.reason()).isCompletedWithValue(ShutdownCause.Reason.REMOVED);
     }
 
-    /**
- * An exception that records being printed, which is what the logger does with it.
- */
+    /** An exception that records being printed, which is what the logger does with it. */
     private static final class RecordingException extends IOException {
         private final AtomicBoolean logged = new AtomicBoolean();
 

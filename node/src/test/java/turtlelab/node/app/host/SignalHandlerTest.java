@@ -6,7 +6,7 @@ import static turtlelab.node.base.Eventually.eventually;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.join.auto.AutoKeys;
+import turtlelab.common.membership.auto.AutoKeys;
 
 /** How a host leaves, with real signals: Ctrl-C once, twice and three times. */
 final class SignalHandlerTest {
@@ -34,7 +34,9 @@ final class SignalHandlerTest {
             eventually("h2 waits", () -> !clusterProbe.offers("h2"));
             hasty.interrupt();
             assertThat(hasty.exitWithin(20)).isZero();
-            assertThat(hasty.output()).contains("without waiting for member removal", "stopped without member removal");
+            assertThat(hasty.output())
+                    .contains(
+                            "without waiting for member removal", "stopped without member removal");
             assertThat(clusterProbe.voters()).containsExactly("h1", "h2");
 
             var stuck = fixture.process(2, LEASE);

@@ -4,9 +4,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import turtlelab.node.app.auto.ServerLauncher;
 
-/**
- * A barrier between a host and its launcher: no server starts while it is closed.
- */
+/** A barrier between a host and its launcher: no server starts while it is closed. */
 final class StartBarrier {
     private volatile CountDownLatch latch = new CountDownLatch(0);
 

@@ -32,9 +32,7 @@ final class TestHost implements AutoCloseable {
         return "127.8." + network + "." + number;
     }
 
-    /**
- * The arguments for host {@code hN}.
- */
+    /** The arguments for host {@code hN}. */
     static List<String> args(Path folder, int network, int number) {
         var address = address(network, number);
         return List.of(
@@ -49,13 +47,15 @@ final class TestHost implements AutoCloseable {
                 "--auto-start=30s");
     }
 
-    /**
- * Starts a host, with a wrapper around its launcher.
- */
-    static TestHost start(List<String> args, UnaryOperator<ServerLauncher> wrapper) throws Exception {
+    /** Starts a host, with a wrapper around its launcher. */
+    static TestHost start(List<String> args, UnaryOperator<ServerLauncher> wrapper)
+            throws Exception {
         var config = NodeConfig.of(FlagSettings.of(FlagParser.parse(args).values(), Map.of()));
         var serverLauncher = wrapper.apply(new EmbeddedNodeLauncher(config, TimeSource.SYSTEM));
-        var host = new TestHost(config.name(), AutoClusterHost.of(config.host().orElseThrow(), serverLauncher));
+        var host =
+                new TestHost(
+                        config.name(),
+                        AutoClusterHost.of(config.host().orElseThrow(), serverLauncher));
         host.thread.start();
         return host;
     }
@@ -69,16 +69,15 @@ final class TestHost implements AutoCloseable {
         }
     }
 
-    /**
- * Its failure; empty after a graceful stop.
- */
+    /** Its failure; empty after a graceful stop. */
     CompletableFuture<Optional<Exception>> result() {
         return result;
     }
 
     /**
- * Stops it without deregistering. A library may swallow an interrupt while the server starts or stops, so the interrupt is repeated.
- */
+     * Stops it without deregistering. A library may swallow an interrupt while the server starts or
+     * stops, so the interrupt is repeated.
+     */
     void abandon() throws InterruptedException {
         for (int i = 0; i < INTERRUPTS; i++) {
             thread.interrupt();

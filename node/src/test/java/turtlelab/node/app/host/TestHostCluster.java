@@ -14,7 +14,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import turtlelab.join.auto.AutoKeys;
+import turtlelab.common.membership.auto.AutoKeys;
 import turtlelab.node.app.TurtledProcess;
 import turtlelab.node.app.auto.ServerLauncher;
 
@@ -36,10 +36,9 @@ final class TestHostCluster implements AutoCloseable {
         return host(number, serverLauncher -> serverLauncher, more);
     }
 
-    /**
- * Likewise, with a wrapper around the host's launcher.
- */
-    TestHost host(int number, UnaryOperator<ServerLauncher> wrapper, String... more) throws Exception {
+    /** Likewise, with a wrapper around the host's launcher. */
+    TestHost host(int number, UnaryOperator<ServerLauncher> wrapper, String... more)
+            throws Exception {
         var words = new ArrayList<>(TestHost.args(folder, network, number));
         words.addAll(List.of(more));
         var host = TestHost.start(words, wrapper);
@@ -47,9 +46,7 @@ final class TestHostCluster implements AutoCloseable {
         return host;
     }
 
-    /**
- * Starts {@code hN} as a process, so that it can be killed.
- */
+    /** Starts {@code hN} as a process, so that it can be killed. */
     TurtledProcess process(int number, String... more) throws IOException {
         var words = new ArrayList<>(TestHost.args(folder, network, number));
         words.addAll(List.of(more));
@@ -77,9 +74,7 @@ final class TestHostCluster implements AutoCloseable {
         return "http://" + TestHost.address(network, number) + ":2379";
     }
 
-    /**
- * A client for the cluster through all hosts, those in this JVM first.
- */
+    /** A client for the cluster through all hosts, those in this JVM first. */
     AutoClusterProbe probe() {
         var clients = new ArrayList<>(hosts.keySet().stream().map(this::client).toList());
         for (int number = 1; number <= 5; number++) {
@@ -94,17 +89,13 @@ final class TestHostCluster implements AutoCloseable {
         probe().keys().put(AutoKeys.SIZE_2016, text, 0);
     }
 
-    /**
- * Waits until these are the voters and there are no learners.
- */
+    /** Waits until these are the voters and there are no learners. */
     void awaitVoters(String... names) throws Exception {
         var probe = probe();
         eventually("members " + List.of(names), () -> probe.consistsOf(List.of(names)));
     }
 
-    /**
- * Stops a host gracefully, and forgets it.
- */
+    /** Stops a host gracefully, and forgets it. */
     void leave(int number) throws Exception {
         var host = hosts.remove(number);
         if (host != null) {
@@ -112,16 +103,12 @@ final class TestHostCluster implements AutoCloseable {
         }
     }
 
-    /**
- * Stops all hosts of this JVM gracefully, at the same time.
- */
+    /** Stops all hosts of this JVM gracefully, at the same time. */
     void leaveAll() throws InterruptedException {
         stopAll(TestHost::close);
     }
 
-    /**
- * Stops all hosts of this JVM without deregistering, at the same time.
- */
+    /** Stops all hosts of this JVM without deregistering, at the same time. */
     void abandonAll() throws InterruptedException {
         stopAll(TestHost::abandon);
     }

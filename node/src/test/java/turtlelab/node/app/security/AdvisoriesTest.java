@@ -29,12 +29,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import turtlelab.join.base.SimpleHttp;
+import turtlelab.common.base.SimpleHttp;
 import turtlelab.node.app.TestNode;
 
-/**
- * Regression tests for etcd's past authorization vulnerabilities, and related cases.
- */
+/** Regression tests for etcd's past authorization vulnerabilities, and related cases. */
 class AdvisoriesTest {
     private static TlsClusterFixture lab;
     private static TestNode node;
@@ -66,7 +64,8 @@ class AdvisoriesTest {
     @ValueSource(strings = {"NOSPACE", "CORRUPT"})
     @DisplayName("etcd 22386")
     void neitherAnAlarmNorARestartBypassesAuthorization(String kind) throws Exception {
-        root.postOk("maintenance/alarm", "{'action':'ACTIVATE','memberID':1,'alarm':'" + kind + "'}");
+        root.postOk(
+                "maintenance/alarm", "{'action':'ACTIVATE','memberID':1,'alarm':'" + kind + "'}");
         for (int i = 0; i < 2; i++) {
             assertThat(alice.post("kv/deleterange", "{'key':<secret>}")).contains(DENIED);
             assertThat(alice.post("auth/disable", "{}")).contains(DENIED);
@@ -211,7 +210,8 @@ class AdvisoriesTest {
     void version2ChangesNoMembers() throws Exception {
         assertThat(
                         SimpleHttp.send(
-                                        SimpleHttp.Request.delete(node.clientUrl() + "/v2/members/1"),
+                                        SimpleHttp.Request.delete(
+                                                node.clientUrl() + "/v2/members/1"),
                                         AuthTestClient.TIMEOUT)
                                 .body())
                 .contains(NO_USER);

@@ -26,12 +26,13 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.regex.Pattern;
-import turtlelab.join.base.SimpleHttp;
-import turtlelab.join.base.Json;
-import turtlelab.join.tls.Tls;
+import turtlelab.common.base.Json;
+import turtlelab.common.base.SimpleHttp;
+import turtlelab.common.tls.Tls;
 
 /**
- * A test client for a node. Requests are JSON with {@code '} for quotes and {@code <text>} for bytes.
+ * A test client for a node. Requests are JSON with {@code '} for quotes and {@code <text>} for
+ * bytes.
  */
 record AuthTestClient(String url, Tls tls, String token) {
     static final String DENIED = "etcdserver: permission denied";
@@ -81,9 +82,7 @@ record AuthTestClient(String url, Tls tls, String token) {
         eventually(() -> get("/health").contains("true"));
     }
 
-    /**
- * Sends through the gateway; returns the first line of the response.
- */
+    /** Sends through the gateway; returns the first line of the response. */
     String post(String path, String request) throws IOException {
         try (var lines = openStream(path, request)) {
             return String.valueOf(lines.readLine());
@@ -124,8 +123,9 @@ record AuthTestClient(String url, Tls tls, String token) {
     }
 
     /**
- * Calls by gRPC; returns the first response or the error. Each call also forges the identity that only a certificate may provide.
- */
+     * Calls by gRPC; returns the first response or the error. Each call also forges the identity
+     * that only a certificate may provide.
+     */
     <Q, A> String call(MethodDescriptor<Q, A> method, String request) throws IOException {
         var message = ((Message) method.parseRequest(InputStream.nullInputStream())).toBuilder();
         JsonFormat.parser().merge(json(request), message);
@@ -152,9 +152,7 @@ record AuthTestClient(String url, Tls tls, String token) {
         }
     }
 
-    /**
- * Adds a user with a role of the same name; permissions are {@code TYPE KEY [END]}.
- */
+    /** Adds a user with a role of the same name; permissions are {@code TYPE KEY [END]}. */
     void addUser(String user, String... permissions) throws IOException {
         postOk("auth/user/add", "{'name':'%s','password':'%s'}".formatted(user, password(user)));
         postOk("auth/role/add", "{'name':'%s'}".formatted(user));
@@ -169,8 +167,8 @@ record AuthTestClient(String url, Tls tls, String token) {
     }
 
     /**
- * Adds root, whose secret is attached to lease 7, and alice, and enables auth. Returns root.
- */
+     * Adds root, whose secret is attached to lease 7, and alice, and enables auth. Returns root.
+     */
     AuthTestClient setUpAuth() throws IOException {
         awaitHealth();
         addUser("root");

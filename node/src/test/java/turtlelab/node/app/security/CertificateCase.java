@@ -25,7 +25,7 @@ import org.bouncycastle.asn1.x509.GeneralSubtree;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.asn1.x509.NameConstraints;
 import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
-import turtlelab.join.tls.CertificateIssuer;
+import turtlelab.common.tls.CertificateIssuer;
 
 /** One row of the certificate table: a chain, and the roles in which etcd accepts it. */
 final class CertificateCase {
@@ -116,7 +116,9 @@ final class CertificateCase {
                 accepted("intermediate", CertificateCase::intermediate),
                 accepted("trusted intermediate", it -> it.trusted.set(0, it.intermediate())),
                 accepted("trusted leaf", it -> it.trusted.set(0, it.leaf)),
-                accepted("two roots of one name", it -> it.rootCopy().keys = CertificateIssuer.newKeys()),
+                accepted(
+                        "two roots of one name",
+                        it -> it.rootCopy().keys = CertificateIssuer.newKeys()),
                 rejected("unknown root", "unknown authority", it -> it.trusted.clear()),
                 rejected(
                         "root with another key",

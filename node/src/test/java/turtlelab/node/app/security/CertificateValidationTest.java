@@ -27,12 +27,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
-import turtlelab.join.base.ThoroughMode;
-import turtlelab.join.tls.CertifiedKey;
-import turtlelab.join.tls.Tls;
-import turtlelab.join.tls.TlsFiles;
-import turtlelab.join.tls.TlsErrors;
-import turtlelab.join.tls.CaTrustManager;
+import turtlelab.common.base.ThoroughMode;
+import turtlelab.common.tls.CaTrustManager;
+import turtlelab.common.tls.CertifiedKey;
+import turtlelab.common.tls.Tls;
+import turtlelab.common.tls.TlsErrors;
+import turtlelab.common.tls.TlsFiles;
 import turtlelab.node.app.Main;
 import turtlelab.node.app.TestNode;
 import turtlelab.node.base.Closer;
@@ -57,7 +57,8 @@ class CertificateValidationTest {
         var roots = Stream.concat(Stream.of(CA), TABLE.stream().flatMap(it -> it.trusted.stream()));
         save(
                 "ca",
-                new CertifiedKey(roots.map(TestCertificate::certificate).toList(), CA.keys.getPrivate()));
+                new CertifiedKey(
+                        roots.map(TestCertificate::certificate).toList(), CA.keys.getPrivate()));
         turtled = new TestNode(folder, NETWORK, 1);
         etcd = new TestNode(folder, NETWORK, 2);
         save("node", issue("IP:" + turtled.host(), "IP:" + etcd.host()));
@@ -194,7 +195,8 @@ class CertificateValidationTest {
         return (client + peer + (asServer ? "server" : "")).strip();
     }
 
-    private static boolean responds(TestNode node, int port, CertifiedKey client, String serverName) {
+    private static boolean responds(
+            TestNode node, int port, CertifiedKey client, String serverName) {
         var sockets = presenting(client).context().getSocketFactory();
         try (var socket =
                 (SSLSocket)
@@ -215,7 +217,8 @@ class CertificateValidationTest {
     private static HttpsServer serve(CertificateCase row) throws IOException {
         var server =
                 HttpsServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
-        server.setHttpsConfigurator(new HttpsConfigurator(presenting(row.leaf.certifiedKey()).context()));
+        server.setHttpsConfigurator(
+                new HttpsConfigurator(presenting(row.leaf.certifiedKey()).context()));
         var body = "{\"node\":{\"dir\":true}}".getBytes(UTF_8);
         server.createContext(
                 "/",
@@ -245,7 +248,8 @@ class CertificateValidationTest {
 
     private static Tls presenting(CertifiedKey certifiedKey) {
         return new Tls(
-                Optional.of(certifiedKey), new CaTrustManager(Optional.empty(), true, CaTrustManager.ChainPolicy.NONE));
+                Optional.of(certifiedKey),
+                new CaTrustManager(Optional.empty(), true, CaTrustManager.ChainPolicy.NONE));
     }
 
     private static CertifiedKey issue(String... names) {

@@ -36,9 +36,7 @@ import turtlelab.node.grpc.lease.LeaseListing;
 
 @DisplayName("CVE-2026-33413: every call with every right, through both doors")
 class RpcAuthorizationTest {
-    /**
- * Progress is an RPC that only the library defines; etcd does not have it.
- */
+    /** Progress is an RPC that only the library defines; etcd does not have it. */
     private static final Map<String, MethodDescriptor<?, ?>> CALLS =
             Stream.concat(
                             Stream.of(
@@ -91,7 +89,8 @@ class RpcAuthorizationTest {
 
     static List<String[]> rows() throws IOException {
         try (var in =
-                Objects.requireNonNull(RpcAuthorizationTest.class.getResourceAsStream("rights.txt"))) {
+                Objects.requireNonNull(
+                        RpcAuthorizationTest.class.getResourceAsStream("rights.txt"))) {
             return new String(in.readAllBytes(), UTF_8)
                     .lines()
                     .filter(it -> !it.startsWith("#"))

@@ -28,16 +28,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import turtlelab.join.base.SimpleHttp;
-import turtlelab.join.base.Json;
-import turtlelab.join.tls.TlsFiles;
+import turtlelab.common.base.Json;
+import turtlelab.common.base.SimpleHttp;
+import turtlelab.common.tls.TlsFiles;
 import turtlelab.node.app.TestNode;
 import turtlelab.node.app.TurtledProcess;
 import turtlelab.node.app.flags.ConfigException;
 
-/**
- * Security tests that need several members, a fresh start, or their own flags.
- */
+/** Security tests that need several members, a fresh start, or their own flags. */
 class SecuredClusterTest {
     @TempDir Path folder;
     private TlsClusterFixture lab;
@@ -54,9 +52,7 @@ class SecuredClusterTest {
         lab.close();
     }
 
-    /**
- * Returns its member ID.
- */
+    /** Returns its member ID. */
     private String join(AuthTestClient root, TestNode node, String others) throws Exception {
         var added = new AtomicReference<String>("");
         eventually(
@@ -256,10 +252,16 @@ class SecuredClusterTest {
                         "application/json",
                         AuthTestClient.json("{'user':'root','password':'x'}")),
                 AuthTestClient.TIMEOUT);
-        SimpleHttp.send(SimpleHttp.Request.putForm(first.clientUrl() + "/v2/auth/enable", ""), AuthTestClient.TIMEOUT);
-        assertThat(TlsClusterFixture.client(first, lab.authority.issue("root")).get("/v2/auth/users"))
+        SimpleHttp.send(
+                SimpleHttp.Request.putForm(first.clientUrl() + "/v2/auth/enable", ""),
+                AuthTestClient.TIMEOUT);
+        assertThat(
+                        TlsClusterFixture.client(first, lab.authority.issue("root"))
+                                .get("/v2/auth/users"))
                 .contains("root");
-        assertThat(TlsClusterFixture.client(first, lab.authority.issue("bob")).get("/v2/auth/users"))
+        assertThat(
+                        TlsClusterFixture.client(first, lab.authority.issue("bob"))
+                                .get("/v2/auth/users"))
                 .contains("Insufficient credentials");
     }
 

@@ -29,8 +29,8 @@ import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.jspecify.annotations.Nullable;
-import turtlelab.join.tls.CertificateIssuer;
-import turtlelab.join.tls.CertifiedKey;
+import turtlelab.common.tls.CertificateIssuer;
+import turtlelab.common.tls.CertifiedKey;
 
 /** A builder of certificates that are valid unless a test changes them. */
 @SuppressWarnings("JavaUtilDate") // the certificate API takes Date

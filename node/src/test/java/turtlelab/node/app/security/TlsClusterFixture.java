@@ -3,15 +3,13 @@ package turtlelab.node.app.security;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import turtlelab.join.tls.TestCa;
-import turtlelab.join.tls.Tls;
-import turtlelab.join.tls.TlsFiles;
+import turtlelab.common.tls.TestCa;
+import turtlelab.common.tls.Tls;
+import turtlelab.common.tls.TlsFiles;
 import turtlelab.node.app.TestNode;
 import turtlelab.node.base.Closer;
 
-/**
- * A fixture of nodes with TLS on all ports, under one CA. Clients may also use plain text.
- */
+/** A fixture of nodes with TLS on all ports, under one CA. Clients may also use plain text. */
 final class TlsClusterFixture implements AutoCloseable {
     final TestCa authority;
     private final Path folder;

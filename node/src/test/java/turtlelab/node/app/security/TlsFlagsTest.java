@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import turtlelab.join.tls.Tls;
+import turtlelab.common.tls.Tls;
 import turtlelab.node.app.flags.ConfigException;
 import turtlelab.node.app.flags.FlagParser;
 import turtlelab.node.app.flags.FlagSettings;
@@ -82,7 +82,8 @@ class TlsFlagsTest {
 
     private List<String> warnings(String... flags) throws ConfigException {
         return SecurityConfig.of(
-                        FlagSettings.of(FlagParser.parse(List.of(flags)).values(), Map.of()), folder)
+                        FlagSettings.of(FlagParser.parse(List.of(flags)).values(), Map.of()),
+                        folder)
                 .warnings();
     }
 

@@ -32,15 +32,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.join.base.Json;
-import turtlelab.join.tls.TestCa;
-import turtlelab.join.tls.Tls;
-import turtlelab.join.tls.TlsFiles;
+import turtlelab.common.base.Json;
+import turtlelab.common.tls.TestCa;
+import turtlelab.common.tls.Tls;
+import turtlelab.common.tls.TlsFiles;
 import turtlelab.node.app.TestNode;
 
-/**
- * Tests which clients the TLS ports accept, and the traffic through them.
- */
+/** Tests which clients the TLS ports accept, and the traffic through them. */
 class TlsPortsTest {
     private static final String SUITE = "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256";
     @TempDir static Path folder;
@@ -98,7 +96,8 @@ class TlsPortsTest {
         lab.authority.revoke(files);
         assertThat(openPorts(testClient.tls())).isEmpty();
         assertThat(openPorts(files.read())).isEmpty();
-        assertThat(testClient.call(KVGrpc.getRangeMethod(), "{'key':<a>}")).startsWith("UNAVAILABLE");
+        assertThat(testClient.call(KVGrpc.getRangeMethod(), "{'key':<a>}"))
+                .startsWith("UNAVAILABLE");
     }
 
     @Test
@@ -108,8 +107,7 @@ class TlsPortsTest {
                         List.of(
                                 new TlsFiles("", "", own.caFile()),
                                 lab.authority.issue("root", Duration.ofHours(-1)),
-                                new TlsFiles(
-                                        foreign.certificate(), foreign.key(), own.caFile())))
+                                new TlsFiles(foreign.certificate(), foreign.key(), own.caFile())))
                 .allSatisfy(it -> assertThat(openPorts(it.read())).isEmpty());
     }
 
@@ -239,9 +237,7 @@ class TlsPortsTest {
                 .array();
     }
 
-    /**
- * Whether the node closes the connection after this many of these frames.
- */
+    /** Whether the node closes the connection after this many of these frames. */
     private static boolean isCutOff(int count, IntFunction<List<byte[]>> frames)
             throws IOException {
         try (var socket = connect(good.tls(), 2379)) {

@@ -15,16 +15,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.join.base.ThoroughMode;
-import turtlelab.join.tls.TestCa;
-import turtlelab.join.tls.TlsFiles;
+import turtlelab.common.base.ThoroughMode;
+import turtlelab.common.tls.TestCa;
+import turtlelab.common.tls.TlsFiles;
 import turtlelab.node.app.TestNode;
-import turtlelab.node.oracle.OracleEtcdctl;
-import turtlelab.node.oracle.RealEtcd;
+import turtlelab.node.differential.OracleEtcdctl;
+import turtlelab.node.differential.RealEtcd;
 
-/**
- * Tests Unix socket listeners with unmodified etcdctl and curl.
- */
+/** Tests Unix socket listeners with unmodified etcdctl and curl. */
 final class UnixSocketsTest {
     private static final int NETWORK = 152;
 
@@ -36,10 +34,12 @@ final class UnixSocketsTest {
         RealEtcd.assumeInstalled("curl", "curl");
         var metrics = folder.resolve("metrics");
         try (var _ = start(1, "--listen-metrics-urls=unix://" + metrics)) {
-            assertThat(new OracleEtcdctl("unix://" + socketPath()).run("put a b", "")).isEqualTo("OK");
+            assertThat(new OracleEtcdctl("unix://" + socketPath()).run("put a b", ""))
+                    .isEqualTo("OK");
             assertThat(curl(socketPath(), "http://x/v3/kv/range", "-d", "{\"key\":\"YQ==\"}"))
                     .contains("Yg==");
-            assertThat(curl(socketPath(), "http://x/v2/keys/a", "-XPUT", "-dvalue=c")).contains("\"c\"");
+            assertThat(curl(socketPath(), "http://x/v2/keys/a", "-XPUT", "-dvalue=c"))
+                    .contains("\"c\"");
             assertThat(curl(socketPath(), "http://x/health", "http://x/version"))
                     .contains("true", "etcdserver");
             assertThat(curl(metrics, "http://x/metrics")).contains("etcd_server_has_leader 1");
@@ -118,9 +118,7 @@ final class UnixSocketsTest {
         return node;
     }
 
-    /**
- * Runs in the socket's folder: etcdctl uses its file name as the host name.
- */
+    /** Runs in the socket's folder: etcdctl uses its file name as the host name. */
     private String etcdctl(TlsFiles files, String args) throws IOException {
         return run(
                 List.of(

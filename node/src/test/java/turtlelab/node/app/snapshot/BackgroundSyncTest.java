@@ -55,6 +55,7 @@ class BackgroundSyncTest {
                     syncs.incrementAndGet();
                     throw new IllegalStateException("the disk is full");
                 };
-        assertThat(syncsAt(BackgroundSync.STEP_BYTES, new BackgroundSync(written::get, failing))).isOne();
+        assertThat(syncsAt(BackgroundSync.STEP_BYTES, new BackgroundSync(written::get, failing)))
+                .isOne();
     }
 }

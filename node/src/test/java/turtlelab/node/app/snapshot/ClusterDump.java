@@ -6,11 +6,9 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
-import turtlelab.node.oracle.OracleEtcdctl;
+import turtlelab.node.differential.OracleEtcdctl;
 
-/**
- * A dump of everything that root can see in a cluster, taken with etcd's own etcdctl.
- */
+/** A dump of everything that root can see in a cluster, taken with etcd's own etcdctl. */
 record ClusterDump(OracleEtcdctl etcdctl) {
     static final String ROOT = " --user root:pw";
 
@@ -26,8 +24,8 @@ record ClusterDump(OracleEtcdctl etcdctl) {
     }
 
     /**
- * Dumps keys now and at the compacted revision, which it verifies, then leases and accounts.
- */
+     * Dumps keys now and at the compacted revision, which it verifies, then leases and accounts.
+     */
     List<String> take(long compacted) throws Exception {
         var parts = new ArrayList<>(List.of("revision " + revision(), keys(0), keys(compacted)));
         assertThat(etcdctl.run("get none --rev " + (compacted - 1) + ROOT, ""))

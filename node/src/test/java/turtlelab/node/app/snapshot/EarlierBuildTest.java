@@ -11,9 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.node.app.TestNode;
 import turtlelab.node.snapshot.SnapshotFixtures;
 
-/**
- * Tests that data written by an earlier build opens intact.
- */
+/** Tests that data written by an earlier build opens intact. */
 class EarlierBuildTest {
     @TempDir private Path folder;
 

@@ -19,13 +19,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.node.app.TestNode;
 import turtlelab.node.base.Closer;
 import turtlelab.node.consensus.engine.RaftBootstrap;
-import turtlelab.node.consensus.log.FileLogDirectory;
-import turtlelab.node.consensus.log.Wal;
+import turtlelab.node.consensus.wal.FileLogDirectory;
+import turtlelab.node.consensus.wal.Wal;
 import turtlelab.node.discovery.DataDir;
 import turtlelab.node.member.MemberService;
 
 /**
- * Tests that members that join later get the restored data, although it is in no log entry; also in clusters restored by older versions, whose logs begin with the bootstrap entries.
+ * Tests that members that join later get the restored data, although it is in no log entry; also in
+ * clusters restored by older versions, whose logs begin with the bootstrap entries.
  */
 final class RestoredClusterTest {
     private static final String EVERYTHING =
@@ -63,8 +64,7 @@ final class RestoredClusterTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aMemberThatJoinsTheLastRestoredOneHasAllThatWasRestored(boolean older)
-            throws Exception {
+    void aMemberThatJoinsTheLastRestoredOneHasAllThatWasRestored(boolean older) throws Exception {
         var nodes = restored(older, 3);
         for (var node : nodes) {
             node.close();
@@ -75,9 +75,7 @@ final class RestoredClusterTest {
         assertEqual(List.of(last, add(last, 4, List.of(last))));
     }
 
-    /**
- * A cluster restored from another one's snapshot, with some writes since.
- */
+    /** A cluster restored from another one's snapshot, with some writes since. */
     private List<TestNode> restored(boolean older, int size) throws Exception {
         var file = snapshot();
         var nodes = new ArrayList<TestNode>();
@@ -114,9 +112,7 @@ final class RestoredClusterTest {
         return file;
     }
 
-    /**
- * Gives a restored member the log that older versions wrote on restore.
- */
+    /** Gives a restored member the log that older versions wrote on restore. */
     private static void writeLegacyLog(TestNode node) throws Exception {
         try (var data = DataDir.open(node.directory())) {
             var folder = data.member().resolve("wal");

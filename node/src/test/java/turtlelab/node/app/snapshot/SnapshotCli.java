@@ -10,15 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import turtlelab.node.app.TestNode;
 
-/**
- * A helper that runs {@code turtled snapshot} and requires success.
- */
+/** A helper that runs {@code turtled snapshot} and requires success. */
 final class SnapshotCli {
     private SnapshotCli() {}
 
-    /**
- * Restores the data dir for a node of this cluster.
- */
+    /** Restores the data dir for a node of this cluster. */
     static void restore(TestNode node, Path file, String cluster, String... more) {
         var args =
                 new ArrayList<>(

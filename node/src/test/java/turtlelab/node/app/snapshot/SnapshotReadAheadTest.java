@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.storage.StateSnapshotSink;
 import turtlelab.node.storage.SnapshotMetadata;
+import turtlelab.node.storage.StateSnapshotSink;
 
 @Timeout(60)
 class SnapshotReadAheadTest {
@@ -48,7 +48,8 @@ class SnapshotReadAheadTest {
                     throw damage;
                 };
 
-        assertThatThrownBy(() -> SnapshotReadAhead.run(damaged, sink(() -> {}), () -> {})).isSameAs(damage);
+        assertThatThrownBy(() -> SnapshotReadAhead.run(damaged, sink(() -> {}), () -> {}))
+                .isSameAs(damage);
     }
 
     @Test
@@ -60,7 +61,8 @@ class SnapshotReadAheadTest {
                             throw full;
                         });
 
-        assertThatThrownBy(() -> SnapshotReadAhead.run(it -> writeTo(it, 500), sink, () -> {})).isSameAs(full);
+        assertThatThrownBy(() -> SnapshotReadAhead.run(it -> writeTo(it, 500), sink, () -> {}))
+                .isSameAs(full);
         assertThat(read).hasValueLessThan(20);
     }
 

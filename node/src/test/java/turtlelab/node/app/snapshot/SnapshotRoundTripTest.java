@@ -13,25 +13,22 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.join.base.ThoroughMode;
+import turtlelab.common.base.ThoroughMode;
 import turtlelab.node.app.TestNode;
-import turtlelab.node.oracle.OracleEtcdctl;
-import turtlelab.node.oracle.RealEtcd;
+import turtlelab.node.differential.OracleEtcdctl;
+import turtlelab.node.differential.RealEtcd;
 import turtlelab.node.snapshot.SnapshotFixtures;
 
 /** Data go from turtled to the real etcd and back, with etcd's own etcdctl at each step. */
 class SnapshotRoundTripTest {
-    /**
- * Run the full size manually: {@code -Dtrip.keys=100000}.
- */
-    private static final int KEYS = Integer.getInteger("trip.keys", ThoroughMode.times(3000, 20_000));
+    /** Run the full size manually: {@code -Dtrip.keys=100000}. */
+    private static final int KEYS =
+            Integer.getInteger("trip.keys", ThoroughMode.times(3000, 20_000));
 
     private static final int BATCH_SIZE = 100;
     private static final int LEASES = 20;
 
-    /**
- * The keys are written up to this revision, and modified after it.
- */
+    /** The keys are written up to this revision, and modified after it. */
     private static final long FILLED = 1L + KEYS / BATCH_SIZE;
 
     private static final String CHEAP = "--bcrypt-cost=4";
@@ -72,7 +69,8 @@ class SnapshotRoundTripTest {
     void etcdBeginsAtARevisionThatNoKeyHas() throws Exception {
         var file = folder.resolve("bumped.db");
         try (var node = new TestNode(folder, 188, 4)) {
-            var old = SnapshotFixtures.unpack(SnapshotFixtures.EARLIER_BUILD, folder.resolve("old"));
+            var old =
+                    SnapshotFixtures.unpack(SnapshotFixtures.EARLIER_BUILD, folder.resolve("old"));
             SnapshotCli.restore(node, old, node.entry(), "--bump-revision=1000");
             var etcdctl = new OracleEtcdctl(started(node).clientUrl());
             etcdctl.run("snapshot save " + file, "");
@@ -135,9 +133,7 @@ class SnapshotRoundTripTest {
         }
     }
 
-    /**
- * Writes every n-th key; a sixth of them with one of the leases.
- */
+    /** Writes every n-th key; a sixth of them with one of the leases. */
     private static void write(TestNode node, int step, String value) throws Exception {
         var put = "{\"request_put\":{\"key\":\"%s\",\"value\":\"%s\",\"lease\":%d}}";
         for (int from = 0; from < KEYS; from += step * BATCH_SIZE) {
@@ -150,9 +146,7 @@ class SnapshotRoundTripTest {
         }
     }
 
-    /**
- * etcd rebuilds our pages, and compacts away its newest change; returns that revision.
- */
+    /** etcd rebuilds our pages, and compacts away its newest change; returns that revision. */
     private static long workOn(ClusterDump client) throws Exception {
         client.run("put k/new 1 --lease 1");
         client.run("role grant-permission reader write other");
@@ -165,15 +159,19 @@ class SnapshotRoundTripTest {
     private void assertComesBack(Path file, int number, long compacted, List<String> seen)
             throws Exception {
         try (var node = new TestNode(folder, 188, number)) {
-            SnapshotCli.restore(node, file, node.entry(), "--skip-hash-check=" + file.endsWith("db"));
-            assertSame(new ClusterDump(new OracleEtcdctl(started(node).clientUrl())).take(compacted), seen);
+            SnapshotCli.restore(
+                    node, file, node.entry(), "--skip-hash-check=" + file.endsWith("db"));
+            assertSame(
+                    new ClusterDump(new OracleEtcdctl(started(node).clientUrl())).take(compacted),
+                    seen);
             assertThat(node.get("v2")).contains("kept");
         }
     }
 
     private static void save(ClusterDump client, Path file) throws Exception {
         client.run("snapshot save " + file);
-        assertThat(SnapshotCli.status(file)).isEqualTo(client.run("snapshot status -w json " + file));
+        assertThat(SnapshotCli.status(file))
+                .isEqualTo(client.run("snapshot status -w json " + file));
     }
 
     /** Megabytes of keys would drown the report. */

@@ -20,21 +20,21 @@ import turtlelab.node.base.UrlSet;
 import turtlelab.node.consensus.LogPosition;
 import turtlelab.node.consensus.StateMachine.AppliedState;
 import turtlelab.node.consensus.engine.RaftRecovery;
-import turtlelab.node.consensus.log.FileLogDirectory;
-import turtlelab.node.consensus.log.Wal;
+import turtlelab.node.consensus.wal.FileLogDirectory;
+import turtlelab.node.consensus.wal.Wal;
 import turtlelab.node.discovery.DataDir;
-import turtlelab.node.replica.wire.MembershipCodec;
+import turtlelab.node.replica.codec.MembershipCodec;
 import turtlelab.node.snapshot.SnapshotFixtures;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.MemberRecords;
 import turtlelab.node.state.ReplicatedState;
 import turtlelab.node.state.alarm.Alarm;
 import turtlelab.node.state.alarm.RaisedAlarm;
-import turtlelab.node.state.kv.KeyRange;
-import turtlelab.node.state.kv.KvResponse;
-import turtlelab.node.state.kv.KvResult;
-import turtlelab.node.state.kv.Operation;
-import turtlelab.node.state.kv.RangeOptions;
+import turtlelab.node.state.mvcc.KeyRange;
+import turtlelab.node.state.mvcc.KvResponse;
+import turtlelab.node.state.mvcc.KvResult;
+import turtlelab.node.state.mvcc.Operation;
+import turtlelab.node.state.mvcc.RangeOptions;
 import turtlelab.node.storage.SnapshotMetadata;
 import turtlelab.node.storage.Storage;
 
@@ -51,7 +51,8 @@ class SnapshotTest {
     void save() throws IOException {
         var storage = Storage.inMemory();
         var state = ReplicatedState.open(storage);
-        state.setMembers(List.of(new MemberRecords.RaftMember(OLD, List.of("http://old:2380"), false)));
+        state.setMembers(
+                List.of(new MemberRecords.RaftMember(OLD, List.of("http://old:2380"), false)));
         state.apply(new Command.PublishMember(OLD, "old", List.of("http://old:2379")), 1);
         for (int i = 0; i < KEYS; i++) {
             var key = Bytes.utf8("k" + i);
@@ -211,7 +212,7 @@ class SnapshotTest {
     private static turtlelab.node.consensus.Membership membership(SnapshotMetadata metadata) {
         try {
             return MembershipCodec.decode(metadata.membership());
-        } catch (turtlelab.node.replica.wire.MalformedCommandException e) {
+        } catch (turtlelab.node.replica.codec.MalformedCommandException e) {
             throw new AssertionError(e);
         }
     }

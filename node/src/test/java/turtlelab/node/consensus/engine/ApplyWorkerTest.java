@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.StateMachine.AppliedState;
 import turtlelab.node.consensus.engine.ApplyWorker.Task;
 

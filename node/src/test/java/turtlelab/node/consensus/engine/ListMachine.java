@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.Membership;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.RaftSnapshotMeta;
 import turtlelab.node.consensus.RaftSnapshotReader;
 import turtlelab.node.consensus.RaftSnapshotWriter;
@@ -43,16 +43,12 @@ public final class ListMachine implements StateMachine {
         return true;
     }
 
-    /**
- * Sets an action to run in the middle of each command.
- */
+    /** Sets an action to run in the middle of each command. */
     public void whileApplying(Consumer<String> action) {
         applying = action;
     }
 
-    /**
- * Whether the engine stopped cleanly; null while it runs.
- */
+    /** Whether the engine stopped cleanly; null while it runs. */
     public @Nullable Boolean stoppedCleanly() {
         return stoppedCleanly;
     }
@@ -105,7 +101,8 @@ public final class ListMachine implements StateMachine {
         applied = new AppliedState(metadata.position(), metadata.membership());
     }
 
-    private record Snapshot(RaftSnapshotMeta metadata, ByteBuffer bytes) implements RaftSnapshotReader {
+    private record Snapshot(RaftSnapshotMeta metadata, ByteBuffer bytes)
+            implements RaftSnapshotReader {
         @Override
         public int read(ByteBuffer into) {
             if (!bytes.hasRemaining()) {

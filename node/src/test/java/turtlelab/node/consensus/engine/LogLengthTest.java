@@ -10,22 +10,20 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.FatalHandler;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.Membership;
-import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.Peer;
-import turtlelab.node.consensus.log.Wal;
-import turtlelab.node.consensus.log.WalRules;
+import turtlelab.node.consensus.RaftEntry;
+import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.raft.RaftConfig;
 import turtlelab.node.consensus.raft.RaftLimits;
+import turtlelab.node.consensus.wal.Wal;
+import turtlelab.node.consensus.wal.WalRules;
 import turtlelab.node.sim.disk.SimulatedDisk;
 
-/**
- * Tests that the log on disk is bounded in bytes, however few entries it has.
- */
+/** Tests that the log on disk is bounded in bytes, however few entries it has. */
 class LogLengthTest {
     private static final MemberId SELF = new MemberId(1);
     private static final int SEGMENT = 64 << 10;
@@ -38,7 +36,8 @@ class LogLengthTest {
     @Test
     void aFewLargeWritesAreCutFromTheLogOnceTheStateHasThem() throws IOException {
         try (var log = open()) {
-            RaftBootstrap.write(log, RaftBootstrap.entries(List.of(new Peer(SELF, List.of("a"), false))));
+            RaftBootstrap.write(
+                    log, RaftBootstrap.entries(List.of(new Peer(SELF, List.of("a"), false))));
         }
         write(100);
         assertThat(machine.commands()).hasSize(100);
@@ -48,7 +47,8 @@ class LogLengthTest {
     @Test
     void aLongLogOfAnEarlierRunIsTruncatedAfterTheNextStart() throws IOException {
         try (var log = open()) {
-            RaftBootstrap.write(log, RaftBootstrap.entries(List.of(new Peer(SELF, List.of("a"), false))));
+            RaftBootstrap.write(
+                    log, RaftBootstrap.entries(List.of(new Peer(SELF, List.of("a"), false))));
             for (long i = 2; i < 100; i++) {
                 var entry = new RaftEntry(i, 1, EntryKind.COMMAND, Bytes.utf8(LARGE));
                 log.append(new HardState(1, MemberId.NONE, i - 1), List.of(entry));
@@ -59,9 +59,7 @@ class LogLengthTest {
         assertThat(disk.files()).hasSizeLessThanOrEqualTo(RETAINED / SEGMENT + 3);
     }
 
-    /**
- * One run of the cluster's only member.
- */
+    /** One run of the cluster's only member. */
     private void write(int commands) throws IOException {
         try (var log = open()) {
             var member = new Member(log);
@@ -92,7 +90,12 @@ class LogLengthTest {
             var state = LogReplay.into(machine.recovered(), wal, applyWork::run);
             var ports =
                     new EnginePorts(
-                            new NoTransport(), log::add, apply::add, _ -> {}, machine, new NoFailure());
+                            new NoTransport(),
+                            log::add,
+                            apply::add,
+                            _ -> {},
+                            machine,
+                            new NoFailure());
             var usual = RaftLimits.DEFAULTS;
             var limits =
                     new RaftLimits(
@@ -125,9 +128,7 @@ class LogLengthTest {
         }
     }
 
-    /**
- * A transport that does nothing, since there is no other member.
- */
+    /** A transport that does nothing, since there is no other member. */
     private static final class NoTransport implements RaftTransport {
         @Override
         public void send(MemberId to, RaftMessage message) {}
@@ -136,9 +137,7 @@ class LogLengthTest {
         public void membershipChanged(Membership membership) {}
     }
 
-    /**
- * A handler for a run in which nothing may fail.
- */
+    /** A handler for a run in which nothing may fail. */
     private static final class NoFailure implements FatalHandler {
         @Override
         public void failed(String what, Throwable cause) {

@@ -9,14 +9,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.LogPosition;
 import turtlelab.node.consensus.MembershipChange;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.StateMachine.AppliedState;
-import turtlelab.node.consensus.log.Wal;
-import turtlelab.node.consensus.log.WalRules;
+import turtlelab.node.consensus.wal.Wal;
+import turtlelab.node.consensus.wal.WalRules;
 import turtlelab.node.consensus.wire.ChangeCodec;
 import turtlelab.node.sim.disk.SimulatedDisk;
 
@@ -30,9 +30,7 @@ class LogReplayTest {
     private final SimulatedDisk disk = new SimulatedDisk();
     private final Counting machine = new Counting();
 
-    /**
- * A list machine that also records the size of each batch.
- */
+    /** A list machine that also records the size of each batch. */
     private static final class Counting {
         private final ListMachine state = new ListMachine();
         private final List<Long> batches = new ArrayList<>();

@@ -5,14 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.LogPosition;
-import turtlelab.node.consensus.log.LogStore;
+import turtlelab.node.consensus.RaftEntry;
+import turtlelab.node.consensus.wal.LogStore;
 
-/**
- * An in-memory log that outlives an engine and can be made to fail.
- */
+/** An in-memory log that outlives an engine and can be made to fail. */
 public final class MemoryLog implements LogStore {
     private final List<RaftEntry> entries = new ArrayList<>();
     private HardState hardState = HardState.INITIAL;

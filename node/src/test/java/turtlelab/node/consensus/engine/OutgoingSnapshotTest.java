@@ -26,8 +26,9 @@ final class OutgoingSnapshotTest {
     private final OutgoingSnapshot sending = sending();
 
     /**
- * Both chunks were acknowledged; then the follower restarted and has only a duplicate of the first.
- */
+     * Both chunks were acknowledged; then the follower restarted and has only a duplicate of the
+     * first.
+     */
     @Test
     void aFollowerThatLostWhatItHadGetsAnotherSnapshot() {
         sending.onAck(0);

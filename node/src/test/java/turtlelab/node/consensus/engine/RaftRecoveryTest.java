@@ -8,11 +8,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.LogPosition;
 import turtlelab.node.consensus.Membership;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.StateMachine.AppliedState;
 
 final class RaftRecoveryTest {
@@ -27,9 +27,7 @@ final class RaftRecoveryTest {
         assertThat(start.applied().position().index()).isEqualTo(1);
     }
 
-    /**
- * Restored data is in no entry, and a log from an older version does not show that.
- */
+    /** Restored data is in no entry, and a log from an older version does not show that. */
     @Test
     void aMemberWithStateNeverSendsTheFirstEntry() throws IOException {
         write(new HardState(2, MemberId.NONE, 3), 1, 1, 2, 2);

@@ -12,7 +12,8 @@ import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.RaftMessage;
 
 /**
- * Tests a snapshot over a low-bandwidth FIFO link that all of the leader's messages to the follower share. A tick is 10 ms.
+ * Tests a snapshot over a low-bandwidth FIFO link that all of the leader's messages to the follower
+ * share. A tick is 10 ms.
  */
 final class SlowLinkTest {
     private static final MemberId LEADER = new MemberId(1);
@@ -29,9 +30,7 @@ final class SlowLinkTest {
     private long carried;
     private long latest;
 
-    /**
- * A message with its send and arrival ticks.
- */
+    /** A message with its send and arrival ticks. */
     private record InFlight(RaftMessage message, long sent, double arrives) {}
 
     SlowLinkTest() {

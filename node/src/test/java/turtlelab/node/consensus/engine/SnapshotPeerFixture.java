@@ -9,20 +9,22 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.FatalHandler;
 import turtlelab.node.consensus.LogPosition;
 import turtlelab.node.consensus.Membership;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.RaftSnapshotMeta;
 import turtlelab.node.consensus.RaftSnapshotReader;
 import turtlelab.node.consensus.RaftSnapshotWriter;
 import turtlelab.node.consensus.StateMachine;
-import turtlelab.node.consensus.raft.RaftInput;
 import turtlelab.node.consensus.raft.RaftConfig;
+import turtlelab.node.consensus.raft.RaftInput;
 
 /**
- * One member's snapshot transfers over fake ports: sent messages are recorded, and background tasks wait until {@link #work} runs them. All incoming data goes to a single buffer, like a file with a fixed name.
+ * One member's snapshot transfers over fake ports: sent messages are recorded, and background tasks
+ * wait until {@link #work} runs them. All incoming data goes to a single buffer, like a file with a
+ * fixed name.
  */
 final class SnapshotPeerFixture implements StateMachine {
     final Deque<RaftMessage> sent = new ArrayDeque<>();
@@ -43,7 +45,12 @@ final class SnapshotPeerFixture implements StateMachine {
         this.snapshotting = new SnapshotWorker(this, config.chunkBytes());
         var ports =
                 new EnginePorts(
-                        new RecordingTransport(), _ -> {}, apply::add, snapshots::add, this, new NoFailure());
+                        new RecordingTransport(),
+                        _ -> {},
+                        apply::add,
+                        snapshots::add,
+                        this,
+                        new NoFailure());
         this.traffic = new SnapshotTransfers(config, ports, told::add);
     }
 
@@ -51,9 +58,7 @@ final class SnapshotPeerFixture implements StateMachine {
         return installed;
     }
 
-    /**
- * Whether incoming data is stored next to the state.
- */
+    /** Whether incoming data is stored next to the state. */
     boolean hasPartialSnapshot() {
         return incoming != null;
     }
@@ -62,9 +67,7 @@ final class SnapshotPeerFixture implements StateMachine {
         full = now;
     }
 
-    /**
- * Runs all queued tasks, and those that they cause.
- */
+    /** Runs all queued tasks, and those that they cause. */
     void work() {
         while (!snapshots.isEmpty() || !apply.isEmpty()) {
             var events = new ArrayList<EngineEvent>();

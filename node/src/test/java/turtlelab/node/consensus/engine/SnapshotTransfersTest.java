@@ -11,9 +11,7 @@ import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.RaftSnapshotMeta;
 import turtlelab.node.consensus.raft.RaftInput;
 
-/**
- * Tests snapshot transfers between a leader and a follower, with the test as the network.
- */
+/** Tests snapshot transfers between a leader and a follower, with the test as the network. */
 final class SnapshotTransfersTest {
     private static final MemberId LEADER = new MemberId(1);
     private static final MemberId FOLLOWER = new MemberId(2);
@@ -99,9 +97,7 @@ final class SnapshotTransfersTest {
         }
     }
 
-    /**
- * Delivers all pending messages at once.
- */
+    /** Delivers all pending messages at once. */
     private void exchange() {
         while (!leader.sent.isEmpty() || !follower.sent.isEmpty()) {
             var fromLeader = leader.sent.poll();

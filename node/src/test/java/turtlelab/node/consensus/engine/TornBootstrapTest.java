@@ -9,15 +9,15 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.Membership;
 import turtlelab.node.consensus.MembershipChange;
 import turtlelab.node.consensus.Peer;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.StateMachine.AppliedState;
-import turtlelab.node.consensus.log.Wal;
-import turtlelab.node.consensus.log.WalRules;
+import turtlelab.node.consensus.wal.Wal;
+import turtlelab.node.consensus.wal.WalRules;
 import turtlelab.node.consensus.wire.ChangeCodec;
 import turtlelab.node.sim.disk.SimulatedDisk;
 
@@ -85,9 +85,7 @@ class TornBootstrapTest {
         return new RaftEntry(index, 2, EntryKind.MEMBERSHIP, data);
     }
 
-    /**
- * Writes the bootstrap entries, then more entries than are held in memory.
- */
+    /** Writes the bootstrap entries, then more entries than are held in memory. */
     private void write() throws IOException {
         try (var log = open()) {
             RaftBootstrap.write(log, founders);
@@ -104,14 +102,13 @@ class TornBootstrapTest {
         }
     }
 
-    /**
- * The membership once everything known to be committed is applied.
- */
+    /** The membership once everything known to be committed is applied. */
     private Membership membershipAfterAStart() throws IOException {
         var machine = new ListMachine();
         var work = new ApplyWorker(machine, machine.recovered());
         try (var log = open()) {
-            var start = RaftRecovery.start(log, LogReplay.into(machine.recovered(), log, work::run));
+            var start =
+                    RaftRecovery.start(log, LogReplay.into(machine.recovered(), log, work::run));
             var committed =
                     start.entries().stream()
                             .filter(entry -> entry.index() > machine.applied())

@@ -7,9 +7,9 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.Membership;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.RaftMessage;
 
 /** A follower that applies slowly holds a bounded part of the log in memory. */
@@ -44,10 +44,12 @@ class FullFollowerTest {
     /** The next entry that the follower lacks, committed already. */
     private void append() {
         var last = follower.log().last();
-        var entry = new RaftEntry(last.index() + 1, 1, EntryKind.COMMAND, Bytes.utf8("x".repeat(50)));
+        var entry =
+                new RaftEntry(last.index() + 1, 1, EntryKind.COMMAND, Bytes.utf8("x".repeat(50)));
         follower.step(
                 new RaftInput.Received(
-                        new RaftMessage.AppendEntries(LEADER, SELF, 1, last, List.of(entry), entry.index())));
+                        new RaftMessage.AppendEntries(
+                                LEADER, SELF, 1, last, List.of(entry), entry.index())));
         for (var task : follower.ready().disk()) {
             follower.step(new RaftInput.Persisted(task.number()));
         }

@@ -3,18 +3,16 @@ package turtlelab.node.consensus.raft;
 import java.util.List;
 import java.util.stream.Collectors;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.LogPosition;
 import turtlelab.node.consensus.Membership;
 import turtlelab.node.consensus.MembershipChange;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.StateMachine.RoleChange;
 import turtlelab.node.consensus.wire.ChangeCodec;
 import turtlelab.node.consensus.wire.MalformedMessageException;
 
-/**
- * A formatter of Raft messages, entries and roles for script output.
- */
+/** A formatter of Raft messages, entries and roles for script output. */
 final class RaftFormatter {
     private RaftFormatter() {}
 
@@ -25,7 +23,8 @@ final class RaftFormatter {
 
     private static String body(RaftMessage message) {
         return switch (message) {
-            case RaftMessage.PreVoteRequest request -> "would you vote for " + of(request.last()) + "?";
+            case RaftMessage.PreVoteRequest request ->
+                    "would you vote for " + of(request.last()) + "?";
             case RaftMessage.PreVoteResponse answer -> answer.granted() ? "I would" : "I would not";
             case RaftMessage.VoteRequest request ->
                     (request.transfer() ? "vote, by the leader's wish, for " : "vote for ")
@@ -51,7 +50,8 @@ final class RaftFormatter {
             case RaftMessage.ReadIndexRequest _ -> "where may I read?";
             case RaftMessage.ReadIndexResponse answer -> "read at " + answer.index();
             case RaftMessage.TimeoutNow _ -> "campaign now";
-            case RaftMessage.SnapshotOffer offer -> "snapshot as of " + of(offer.metadata().position());
+            case RaftMessage.SnapshotOffer offer ->
+                    "snapshot as of " + of(offer.metadata().position());
             case RaftMessage.SnapshotChunk chunk -> "snapshot from " + chunk.offset();
             case RaftMessage.SnapshotResponse answer -> "snapshot " + answer.stage();
             case RaftMessage.Removed _ -> "you were removed";

@@ -12,7 +12,9 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Data-driven tests like those of etcd-io/raft: a command, a line of dashes, then the expected output. After an intended change, run with {@code -Draft.rewrite=true} and review every line of the diff before committing. The commands are in {@link ScriptedCluster}.
+ * Data-driven tests like those of etcd-io/raft: a command, a line of dashes, then the expected
+ * output. After an intended change, run with {@code -Draft.rewrite=true} and review every line of
+ * the diff before committing. The commands are in {@link ScriptedCluster}.
  */
 final class RaftInteractionTest {
     private static final String DASHES = "----";
@@ -35,9 +37,7 @@ final class RaftInteractionTest {
         }
     }
 
-    /**
- * Returns the script with the current output, keeping comments and blank lines.
- */
+    /** Returns the script with the current output, keeping comments and blank lines. */
     private static String replay(String script) {
         var cluster = new ScriptedCluster();
         var lines = new ArrayList<String>();

@@ -9,14 +9,14 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.LogPosition;
 import turtlelab.node.consensus.Membership;
 import turtlelab.node.consensus.Peer;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.StateMachine.AppliedState;
-import turtlelab.node.consensus.raft.tally.Progress;
+import turtlelab.node.consensus.raft.tracker.Progress;
 
 final class ReplicationTest {
     private static final MemberId LEADER = new MemberId(1);
@@ -28,8 +28,9 @@ final class ReplicationTest {
     private final Replication replication = new Replication(state);
 
     /**
- * All in-flight appends were lost and the log was truncated past them. Without a new probe, the follower would never be sent anything again.
- */
+     * All in-flight appends were lost and the log was truncated past them. Without a new probe, the
+     * follower would never be sent anything again.
+     */
     @Test
     void aFollowerWhoseLostAppendsWereTruncatedGetsASnapshot() {
         append(1);

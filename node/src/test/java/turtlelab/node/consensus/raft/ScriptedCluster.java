@@ -11,15 +11,13 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.Membership;
 import turtlelab.node.consensus.MembershipChange;
-import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.Peer;
+import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.consensus.RaftSnapshotMeta;
 import turtlelab.node.consensus.engine.RaftBootstrap;
 
-/**
- * A cluster of Raft cores on a fake network, driven by script commands.
- */
+/** A cluster of Raft cores on a fake network, driven by script commands. */
 final class ScriptedCluster {
     private static final int ELECTION_TICKS = 10;
     private static final int MAX_DELIVERIES = 500;
@@ -32,9 +30,7 @@ final class ScriptedCluster {
     private int retained = 1000;
     private long lastId;
 
-    /**
- * Runs one command and returns its output.
- */
+    /** Runs one command and returns its output. */
     List<String> run(String line) {
         output = new ArrayList<>();
         var words = Arrays.asList(line.trim().split("\\s+"));
@@ -53,7 +49,8 @@ final class ScriptedCluster {
             case "propose" -> propose(node(args, 0), args.subList(1, args.size()));
             case "change" -> change(node(args, 0), args.get(1), id(args, 2));
             case "read" -> node(args, 0).step(new RaftInput.ReadRequested(++lastId));
-            case "transfer" -> node(args, 0).step(new RaftInput.TransferRequested(++lastId, id(args, 1)));
+            case "transfer" ->
+                    node(args, 0).step(new RaftInput.TransferRequested(++lastId, id(args, 1)));
             case "deliver" -> deliver(args.isEmpty() ? MAX_DELIVERIES : number(args, 0));
             case "accepted" -> accepted(node(args, 0), id(args, 1), number(args, 2));
             case "drop" -> network.clear();
@@ -116,21 +113,19 @@ final class ScriptedCluster {
         }
     }
 
-    /**
- * Runs an election as in election.script, without output.
- */
+    /** Runs an election as in election.script, without output. */
     private void elect(ScriptedNode node) {
         campaign(node);
         deliver(MAX_DELIVERIES);
         output.clear();
     }
 
-    /**
- * Delivers a peer's acknowledgement of all entries up to an index.
- */
+    /** Delivers a peer's acknowledgement of all entries up to an index. */
     private void accepted(ScriptedNode node, MemberId from, int match) {
         long term = node.raft().status().term();
-        node.step(new RaftInput.Received(new RaftMessage.AppendAccepted(from, node.id(), term, match)));
+        node.step(
+                new RaftInput.Received(
+                        new RaftMessage.AppendAccepted(from, node.id(), term, match)));
     }
 
     private void tick(ScriptedNode node, int times) {
@@ -175,9 +170,7 @@ final class ScriptedCluster {
         }
     }
 
-    /**
- * Duplicates every in-flight message.
- */
+    /** Duplicates every in-flight message. */
     private void duplicate() {
         network.addAll(List.copyOf(network));
     }

@@ -7,19 +7,17 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.LogPosition;
 import turtlelab.node.consensus.Membership;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.RaftSnapshotMeta;
 import turtlelab.node.consensus.StateMachine.AppliedState;
 import turtlelab.node.consensus.raft.log.DiskTask;
 
-/**
- * A node of a scripted cluster: a Raft core with a minimal disk and state machine.
- */
+/** A node of a scripted cluster: a Raft core with a minimal disk and state machine. */
 final class ScriptedNode {
     private final RaftConfig config;
     private final Consumer<String> told;
@@ -92,9 +90,7 @@ final class ScriptedNode {
         }
     }
 
-    /**
- * Tears the next write: its entries reach the disk, its hard state does not.
- */
+    /** Tears the next write: its entries reach the disk, its hard state does not. */
     void tearNextWrite() {
         tears = true;
     }
@@ -118,9 +114,7 @@ final class ScriptedNode {
         pump();
     }
 
-    /**
- * Installs another node's snapshot.
- */
+    /** Installs another node's snapshot. */
     void install(RaftSnapshotMeta snapshot) {
         state = new AppliedState(snapshot.position(), snapshot.membership());
         step(new RaftInput.SnapshotInstalled(snapshot));

@@ -1,6 +1,4 @@
-/**
- * Unit tests and scripted interaction tests of the Raft core.
- */
+/** Unit tests and scripted interaction tests of the Raft core. */
 @NullMarked
 package turtlelab.node.consensus.raft;
 

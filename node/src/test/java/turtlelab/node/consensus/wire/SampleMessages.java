@@ -5,14 +5,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.LogPosition;
 import turtlelab.node.consensus.Membership;
 import turtlelab.node.consensus.MembershipChange;
+import turtlelab.node.consensus.Peer;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.RaftMessage.SnapshotResponse.Stage;
-import turtlelab.node.consensus.Peer;
 import turtlelab.node.consensus.RaftRefusal;
 import turtlelab.node.consensus.RaftSnapshotMeta;
 
@@ -38,12 +38,14 @@ final class SampleMessages {
                 new RaftMessage.HeartbeatResponse(A, B, 4, 6),
                 new RaftMessage.ForwardedCommands(
                         A, B, 4, -9, List.of(Bytes.utf8("x"), Bytes.EMPTY, Bytes.utf8("yz"))),
-                new RaftMessage.ForwardedChange(A, B, 4, -9, changes().getFirst(), Bytes.utf8("who")),
+                new RaftMessage.ForwardedChange(
+                        A, B, 4, -9, changes().getFirst(), Bytes.utf8("who")),
                 new RaftMessage.ForwardRefused(A, B, 4, -9, RaftRefusal.STOPPED),
                 new RaftMessage.ReadIndexRequest(A, B, 4, -3),
                 new RaftMessage.ReadIndexResponse(A, B, 4, -3, 8),
                 new RaftMessage.TimeoutNow(A, B, 4),
-                new RaftMessage.SnapshotOffer(A, B, 4, 77, new RaftSnapshotMeta(POSITION, membership())),
+                new RaftMessage.SnapshotOffer(
+                        A, B, 4, 77, new RaftSnapshotMeta(POSITION, membership())),
                 new RaftMessage.SnapshotChunk(A, B, 4, 77, 1024, Bytes.utf8("image"), -5, true),
                 new RaftMessage.SnapshotResponse(A, B, 4, 77, Stage.REJECTED, 2048),
                 new RaftMessage.Removed(A, B, 4));

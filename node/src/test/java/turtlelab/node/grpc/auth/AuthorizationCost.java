@@ -13,13 +13,15 @@ import turtlelab.node.replica.FakeReplica;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.auth.AccountChange;
 import turtlelab.node.state.auth.AuthInfo;
-import turtlelab.node.state.auth.RequiredPermission;
 import turtlelab.node.state.auth.Permission;
-import turtlelab.node.state.kv.KeyRange;
-import turtlelab.node.state.kv.Operation;
+import turtlelab.node.state.auth.RequiredPermission;
+import turtlelab.node.state.mvcc.KeyRange;
+import turtlelab.node.state.mvcc.Operation;
 
 /**
- * A benchmark of the CPU time that authorization adds to one put in a cluster of three: one member looks up the token, and each checks the entry. The user has a hundred permissions. {@code .ci/costs} runs it.
+ * A benchmark of the CPU time that authorization adds to one put in a cluster of three: one member
+ * looks up the token, and each checks the entry. The user has a hundred permissions. {@code
+ * .ci/costs} runs it.
  */
 final class AuthorizationCost {
     private static final int PUTS = 1_000_000;
@@ -66,7 +68,8 @@ final class AuthorizationCost {
 
     private Metadata logIn() {
         var letters = tokens.newSecret();
-        var alice = new AuthInfo(AuthInfo.Method.LOGIN, "alice", replica.state().accounts().revision());
+        var alice =
+                new AuthInfo(AuthInfo.Method.LOGIN, "alice", replica.state().accounts().revision());
         tokens.register(new Command.LogIn(SimpleTokens.digest(letters), alice));
         var headers = new Metadata();
         headers.put(Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER), letters + ".1");

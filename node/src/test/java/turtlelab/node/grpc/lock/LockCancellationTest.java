@@ -24,19 +24,17 @@ import turtlelab.node.grpc.stream.ResponseSink;
 import turtlelab.node.grpc.stream.StreamListener;
 import turtlelab.node.grpc.stream.StreamServer;
 import turtlelab.node.lease.StandaloneLessor;
-import turtlelab.node.lease.queue.LockQueues;
+import turtlelab.node.lease.concurrency.LockQueues;
 import turtlelab.node.replica.FakeReplica;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.auth.RequiredPermission;
-import turtlelab.node.state.kv.KeyRange;
-import turtlelab.node.state.kv.KvResponse;
-import turtlelab.node.state.kv.KvResult;
-import turtlelab.node.state.kv.Operation;
-import turtlelab.node.state.kv.RangeOptions;
+import turtlelab.node.state.mvcc.KeyRange;
+import turtlelab.node.state.mvcc.KvResponse;
+import turtlelab.node.state.mvcc.KvResult;
+import turtlelab.node.state.mvcc.Operation;
+import turtlelab.node.state.mvcc.RangeOptions;
 
-/**
- * Tests clients that disconnect during Lock, Campaign or Observe.
- */
+/** Tests clients that disconnect during Lock, Campaign or Observe. */
 class LockCancellationTest {
     private final FakeReplica replica = new FakeReplica();
     private final LockQueues queues = LockQueues.start(replica, StandaloneLessor.of(replica));
@@ -55,9 +53,7 @@ class LockCancellationTest {
         queues.close();
     }
 
-    /**
- * Interrupting a reading thread would close the store's file for all threads.
- */
+    /** Interrupting a reading thread would close the store's file for all threads. */
     @Test
     void aDisconnectDoesNotInterruptTheReadingThread() throws Exception {
         var reading = new CountDownLatch(1);
@@ -91,9 +87,7 @@ class LockCancellationTest {
         eventually("his key is gone", () -> keys("l/") == 1);
     }
 
-    /**
- * The key has an implicit lease, which is kept alive through the Raft leader.
- */
+    /** The key has an implicit lease, which is kept alive through the Raft leader. */
     @Test
     void aCancelledCampaignWithoutALeaseLeavesNothingBehind() {
         ask(elections.campaign(), candidate("one"));

@@ -28,15 +28,16 @@ import turtlelab.node.grpc.auth.AuthGuard;
 import turtlelab.node.grpc.stream.ResponseSink;
 import turtlelab.node.grpc.stream.StreamServer;
 import turtlelab.node.lease.StandaloneLessor;
-import turtlelab.node.lease.queue.LockQueues;
+import turtlelab.node.lease.concurrency.LockQueues;
 import turtlelab.node.replica.FakeReplica;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.auth.AuthInfo;
-import turtlelab.node.state.kv.KeyRange;
-import turtlelab.node.state.kv.Operation;
+import turtlelab.node.state.mvcc.KeyRange;
+import turtlelab.node.state.mvcc.Operation;
 
 /**
- * Tests that lock and election responses carry the revision of their own write, as in etcd 3.4.23: clients watch from it or use it as a fencing token. Another write directly follows each one here.
+ * Tests that lock and election responses carry the revision of their own write, as in etcd 3.4.23:
+ * clients watch from it or use it as a fencing token. Another write directly follows each one here.
  */
 class LockRevisionTest {
     private static final LeaderKey LEADER =
@@ -81,9 +82,7 @@ class LockRevisionTest {
         assertThat(unlock()).isEqualTo(4);
     }
 
-    /**
- * A client that waited gets a revision at which it was first in the queue.
- */
+    /** A client that waited gets a revision at which it was first in the queue. */
     @Test
     void aContendedLockReturnsARevisionAtWhichItWasFree() throws Exception {
         revision(lock(1));
@@ -118,7 +117,10 @@ class LockRevisionTest {
                                 .getRevision())
                 .isEqualTo(4);
         var resign = ResignRequest.newBuilder().setLeader(LEADER);
-        assertThat(responseOf(elections.resign(resign.build(), AuthInfo.ANONYMOUS)).getHeader().getRevision())
+        assertThat(
+                        responseOf(elections.resign(resign.build(), AuthInfo.ANONYMOUS))
+                                .getHeader()
+                                .getRevision())
                 .isEqualTo(6);
     }
 

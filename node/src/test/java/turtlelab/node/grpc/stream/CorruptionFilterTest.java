@@ -9,12 +9,10 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.RpcResult;
-import turtlelab.node.replica.upkeep.CorruptionGate;
+import turtlelab.node.replica.maintenance.CorruptionGate;
 import turtlelab.node.state.auth.AuthInfo;
 
-/**
- * Tests which calls are served before and after the corruption check.
- */
+/** Tests which calls are served before and after the corruption check. */
 class CorruptionFilterTest {
     private final CorruptionGate gate = new CorruptionGate();
     private final CorruptionFilter guard = new CorruptionFilter(gate);

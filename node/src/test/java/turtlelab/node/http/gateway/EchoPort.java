@@ -7,16 +7,16 @@ import java.time.Duration;
 import java.util.List;
 import turtlelab.node.base.Closer;
 import turtlelab.node.base.TimeSource;
-import turtlelab.node.front.ListenAddresses;
-import turtlelab.node.front.ProtocolRoute;
-import turtlelab.node.front.ProtocolMatcher;
-import turtlelab.node.front.PortConfig;
-import turtlelab.node.front.ConnectionMux;
 import turtlelab.node.grpc.KeepalivePolicy;
 import turtlelab.node.grpc.RequestLimits;
 import turtlelab.node.grpc.V3Api;
-import turtlelab.node.grpc.arrival.AdmissionConfig;
+import turtlelab.node.grpc.admission.AdmissionConfig;
 import turtlelab.node.grpc.server.RpcServer;
+import turtlelab.node.listener.ConnectionMux;
+import turtlelab.node.listener.ListenAddresses;
+import turtlelab.node.listener.PortConfig;
+import turtlelab.node.listener.ProtocolMatcher;
+import turtlelab.node.listener.ProtocolRoute;
 import turtlelab.node.replica.ThrowingHandler;
 
 /** A client port that serves {@link EchoRpc} and nothing else. */
@@ -41,13 +41,19 @@ final class EchoPort implements AutoCloseable {
                                     AdmissionConfig.of(limits, new ThrowingHandler()),
                                     KeepalivePolicy.STANDARD));
             var gateway =
-                    new JsonGateway(api, limits, TIMEOUT, List.of(HandlerType.GET, HandlerType.POST));
+                    new JsonGateway(
+                            api, limits, TIMEOUT, List.of(HandlerType.GET, HandlerType.POST));
             var addresses = List.of(new InetSocketAddress(HOST, 0));
             front =
                     opening.add(
                             ConnectionMux.open(
-                                    new PortConfig("echo", new ListenAddresses(addresses), TimeSource.SYSTEM),
-                                    List.of(new ProtocolRoute(ProtocolMatcher.HTTP2, rpc.receiver())),
+                                    new PortConfig(
+                                            "echo",
+                                            new ListenAddresses(addresses),
+                                            TimeSource.SYSTEM),
+                                    List.of(
+                                            new ProtocolRoute(
+                                                    ProtocolMatcher.HTTP2, rpc.receiver())),
                                     config -> {
                                         gateway.addTo(config.routes);
                                         gateway.addTo(config.jetty);

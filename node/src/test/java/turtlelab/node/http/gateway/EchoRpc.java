@@ -7,14 +7,15 @@ import io.grpc.Metadata;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import turtlelab.node.grpc.EtcdError;
+import turtlelab.node.grpc.stream.RequireLeaderFilter;
 import turtlelab.node.grpc.stream.ResponseSink;
 import turtlelab.node.grpc.stream.StreamListener;
-import turtlelab.node.grpc.stream.RequireLeaderFilter;
 import turtlelab.node.grpc.stream.StreamingRpc;
 import turtlelab.node.replica.FakeReplica;
 
 /**
- * A streaming call for testing transports. It echoes each ID; 13 fails the call, 666 throws, and 1000 and above sends as many responses as the client accepts.
+ * A streaming call for testing transports. It echoes each ID; 13 fails the call, 666 throws, and
+ * 1000 and above sends as many responses as the client accepts.
  */
 final class EchoRpc {
     static final String PATH = "/lease/keepalive";

@@ -35,9 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.grpc.stream.RequireLeaderFilter;
 
-/**
- * Tests the contract of both stream transports: gRPC and chunked JSON.
- */
+/** Tests the contract of both stream transports: gRPC and chunked JSON. */
 class StreamsTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
@@ -294,9 +292,7 @@ class StreamsTest {
         return LeaseKeepAliveRequest.newBuilder().setID(id).build();
     }
 
-    /**
- * An observer that records what a gRPC client receives.
- */
+    /** An observer that records what a gRPC client receives. */
     private static final class RecordingObserver implements StreamObserver<LeaseKeepAliveResponse> {
         private final BlockingQueue<String> queue = new LinkedBlockingQueue<>();
 

@@ -16,9 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.node.replica.FakeReplica;
 
-/**
- * Tests that the fast path is transparent to clients.
- */
+/** Tests that the fast path is transparent to clients. */
 class FastPathTest {
     private static final String FORM = "Content-Type: application/x-www-form-urlencoded";
     private static final int WAIT_MILLIS = 15_000;
@@ -73,7 +71,8 @@ class FastPathTest {
         try (var socket = connect()) {
             for (int i = 1; i <= 3; i++) {
                 write(socket, put("/a", "value=" + i));
-                assertThat(readResponse(socket.getInputStream())).contains("\"value\":\"" + i + "\"");
+                assertThat(readResponse(socket.getInputStream()))
+                        .contains("\"value\":\"" + i + "\"");
             }
         }
     }
@@ -113,9 +112,7 @@ class FastPathTest {
         }
     }
 
-    /**
- * The connection's first request was for another service.
- */
+    /** The connection's first request was for another service. */
     @Test
     void eachRequestOfAConnectionIsRoutedSeparately() throws Exception {
         try (var socket = connect()) {
@@ -146,9 +143,7 @@ class FastPathTest {
         return port.http().send(new RawHttp.Request(method, target, List.of(header), body));
     }
 
-    /**
- * Drops the date, and the space in a content type that Jetty omits.
- */
+    /** Drops the date, and the space in a content type that Jetty omits. */
     private static Map<String, String> normalized(Map<String, String> headers) {
         var normalized = new TreeMap<>(headers);
         normalized.remove("date");
@@ -177,9 +172,7 @@ class FastPathTest {
         socket.getOutputStream().write(text.getBytes(US_ASCII));
     }
 
-    /**
- * The headers and body of the next response.
- */
+    /** The headers and body of the next response. */
     private static String readResponse(InputStream in) throws IOException {
         var head = new StringBuilder();
         while (head.indexOf("\r\n\r\n") < 0) {

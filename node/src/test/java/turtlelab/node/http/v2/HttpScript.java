@@ -10,7 +10,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A recorded HTTP session: blocks of a request, a line of dashes, and real etcd's response. A request is {@code METHOD target}, then header lines, then {@code | body}; the prefix {@code 3x} sends it three times and compares the last response. A deliberately different response of ours follows {@code ---- turtled}, and a comment above the request says why. In responses, values that vary between runs are masked and line breaks of the body appear as ¶. {@code {ab*500}} stands for 500 times {@code ab}, in requests and responses.
+ * A recorded HTTP session: blocks of a request, a line of dashes, and real etcd's response. A
+ * request is {@code METHOD target}, then header lines, then {@code | body}; the prefix {@code 3x}
+ * sends it three times and compares the last response. A deliberately different response of ours
+ * follows {@code ---- turtled}, and a comment above the request says why. In responses, values that
+ * vary between runs are masked and line breaks of the body appear as ¶. {@code {ab*500}} stands for
+ * 500 times {@code ab}, in requests and responses.
  */
 public record HttpScript(List<Block> blocks) {
     private static final String DASHES = "----";
@@ -19,19 +24,18 @@ public record HttpScript(List<Block> blocks) {
     private static final Pattern SHORT = Pattern.compile("\\{([^{}*]+)\\*(\\d+)}");
     private static final Pattern LONG = Pattern.compile("([^\\d{}*]{1,4}?)\\1{63,}");
 
-    /**
- * The server whose responses are expected.
- */
+    /** The server whose responses are expected. */
     public enum Engine {
         ETCD,
         TURTLED
     }
 
     /**
- * One request and its expected responses.
- * @param why the comments above the request
- * @param ours empty if it equals etcd's response
- */
+     * One request and its expected responses.
+     *
+     * @param why the comments above the request
+     * @param ours empty if it equals etcd's response
+     */
     public record Block(String why, List<String> request, String etcds, Optional<String> ours) {
         String expected(Engine engine) {
             return engine == Engine.ETCD ? etcds : ours.orElse(etcds);
@@ -80,9 +84,7 @@ public record HttpScript(List<Block> blocks) {
         return new HttpScript(blocks);
     }
 
-    /**
- * A server's actual responses, in the format of {@link #expected}.
- */
+    /** A server's actual responses, in the format of {@link #expected}. */
     public String play(RawHttp server) throws IOException {
         var played = new StringBuilder();
         for (var block : blocks) {
@@ -91,9 +93,7 @@ public record HttpScript(List<Block> blocks) {
         return played.toString();
     }
 
-    /**
- * The responses that the script expects.
- */
+    /** The responses that the script expects. */
     public String expected(Engine engine) {
         return blocks.stream()
                 .map(block -> shown(block.request, block.expected(engine)))
@@ -162,9 +162,7 @@ public record HttpScript(List<Block> blocks) {
         return text.toString();
     }
 
-    /**
- * False for headers that are the same in every response or differ in every run.
- */
+    /** False for headers that are the same in every response or differ in every run. */
     private static boolean isCompared(String header) {
         return !header.startsWith("access-control-")
                 && !header.equals("date")

@@ -15,11 +15,11 @@ import turtlelab.node.replica.FakeReplica;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.replica.V2Listener;
-import turtlelab.node.replica.upkeep.Maintenance;
-import turtlelab.node.state.ResponseBudget;
+import turtlelab.node.replica.maintenance.Maintenance;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.MemberRecords;
 import turtlelab.node.state.ReplicatedState;
+import turtlelab.node.state.ResponseBudget;
 import turtlelab.node.state.StateView;
 import turtlelab.node.storage.Storage;
 
@@ -31,9 +31,7 @@ final class LeaderlessReplica implements Replica {
 
     private final ReplicatedState state = ReplicatedState.open(Storage.inMemory());
 
-    /**
- * Not corrupt, and without maintenance tasks.
- */
+    /** Not corrupt, and without maintenance tasks. */
     private final Maintenance maintenance = new FakeReplica().maintenance();
 
     LeaderlessReplica() {
@@ -66,7 +64,8 @@ final class LeaderlessReplica implements Replica {
 
     @Override
     public CompletableFuture<Outcome.Change> changeInTerm(MembershipChange change, long term) {
-        return CompletableFuture.completedFuture(new Outcome.Change.NotApplied(RaftRefusal.NO_LEADER));
+        return CompletableFuture.completedFuture(
+                new Outcome.Change.NotApplied(RaftRefusal.NO_LEADER));
     }
 
     @Override

@@ -7,9 +7,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 
-/**
- * A client that sends one request and reads the response chunks on demand.
- */
+/** A client that sends one request and reads the response chunks on demand. */
 final class LongPollClient implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 15_000;
 
@@ -28,9 +26,7 @@ final class LongPollClient implements AutoCloseable {
         return new LongPollClient(server, target);
     }
 
-    /**
- * The raw status line and headers, without the empty line.
- */
+    /** The raw status line and headers, without the empty line. */
     String head() throws IOException {
         var head = new StringBuilder();
         for (var line = line(); !line.isEmpty(); line = line()) {
@@ -39,18 +35,14 @@ final class LongPollClient implements AutoCloseable {
         return head.toString();
     }
 
-    /**
- * The next chunk; empty at the end of the response.
- */
+    /** The next chunk; empty at the end of the response. */
     String chunk() throws IOException {
         var data = in.readNBytes(Integer.parseInt(line(), 16));
         line();
         return new String(data, StandardCharsets.UTF_8);
     }
 
-    /**
- * Whether nothing arrives for this long. Anything that does arrive is discarded.
- */
+    /** Whether nothing arrives for this long. Anything that does arrive is discarded. */
     boolean receivesNothing(int millis) throws IOException {
         socket.setSoTimeout(millis);
         try {
@@ -63,17 +55,13 @@ final class LongPollClient implements AutoCloseable {
         }
     }
 
-    /**
- * Sends another request on the same connection.
- */
+    /** Sends another request on the same connection. */
     void sendAnother(String target) throws IOException {
         var request = "GET " + target + " HTTP/1.1\r\nHost: test\r\n\r\n";
         socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
     }
 
-    /**
- * All remaining chunks of the response.
- */
+    /** All remaining chunks of the response. */
     String rest() throws IOException {
         var rest = new StringBuilder();
         for (var chunk = chunk(); !chunk.isEmpty(); chunk = chunk()) {

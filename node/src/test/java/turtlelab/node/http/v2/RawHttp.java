@@ -13,7 +13,8 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A raw HTTP client with one connection per request, for malformed requests that real clients do not send.
+ * A raw HTTP client with one connection per request, for malformed requests that real clients do
+ * not send.
  */
 public record RawHttp(InetSocketAddress server) {
     private static final int TIMEOUT_MILLIS = 15_000;
@@ -21,9 +22,7 @@ public record RawHttp(InetSocketAddress server) {
     /** A request; {@code headers} hold whole lines, such as {@code Accept: x}. */
     public record Request(String method, String target, List<String> headers, String body) {}
 
-    /**
- * A response; header names are in lower case.
- */
+    /** A response; header names are in lower case. */
     public record Reply(int status, Map<String, String> headers, String body) {}
 
     public Reply send(Request request) throws IOException {

@@ -10,15 +10,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 import turtlelab.node.replica.FakeReplica;
 import turtlelab.node.state.v2.V2Code;
 
-/**
- * Tests that every v2 error code is reachable over HTTP, with its status, message and cause.
- */
+/** Tests that every v2 error code is reachable over HTTP, with its status, message and cause. */
 class V2CodeTest {
     private static final String SET = "PUT /v2/keys/a value=1";
 
-    /**
- * A sequence of requests whose last one fails with the code.
- */
+    /** A sequence of requests whose last one fails with the code. */
     private record ErrorCase(int status, String cause, List<String> requests) {
         static ErrorCase of(String text) {
             var parts = Arrays.asList(text.split("; ", -1));

@@ -9,9 +9,7 @@ import turtlelab.node.state.Command;
 import turtlelab.node.state.v2.V2Command;
 import turtlelab.node.state.v2.V2Command.Content;
 
-/**
- * Tests very large v2 trees.
- */
+/** Tests very large v2 trees. */
 class V2LimitsTest {
     private static final int CHILDREN = 100_000;
 

@@ -64,7 +64,8 @@ class V2LongPollTest {
         try (var client = wait("/a", "")) {
             client.head();
             client.sendAnother("/v2/keys/");
-            assertThat(client.receivesNothing(1_500)).isTrue(); // The socket has been polled in the meantime.
+            assertThat(client.receivesNothing(1_500))
+                    .isTrue(); // The socket has been polled in the meantime.
             put("/a", "1");
             client.chunk();
             client.chunk();

@@ -14,9 +14,9 @@ import turtlelab.node.http.ClientServices;
 import turtlelab.node.lease.StandaloneLessor;
 import turtlelab.node.member.PromotionForwarder;
 import turtlelab.node.member.ReplicatedMembers;
-import turtlelab.node.peer.traffic.AppendTraffic;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.replica.ThrowingHandler;
+import turtlelab.node.transport.stats.AppendTraffic;
 import turtlelab.node.watch.WatchHub;
 
 /** The real client port with the v2 API on a replica made for tests. */
@@ -37,7 +37,8 @@ final class V2Port<R extends Replica> implements AutoCloseable {
                         TimeSource.SYSTEM);
         var members = new ReplicatedMembers(replica, dependencies, true);
         watchHub =
-                WatchHub.start(replica, TimeSource.SYSTEM, Duration.ofMinutes(10), new ThrowingHandler());
+                WatchHub.start(
+                        replica, TimeSource.SYSTEM, Duration.ofMinutes(10), new ThrowingHandler());
         v2 =
                 new V2Api(
                         replica,

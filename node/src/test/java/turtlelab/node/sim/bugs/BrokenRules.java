@@ -1,13 +1,13 @@
 package turtlelab.node.sim.bugs;
 
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.LogPosition;
 import turtlelab.node.consensus.Membership;
+import turtlelab.node.consensus.Peer;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.RaftMessage.AppendEntries;
-import turtlelab.node.consensus.Peer;
 import turtlelab.node.consensus.RaftSnapshotMeta;
 import turtlelab.node.consensus.raft.RaftRules;
 import turtlelab.node.consensus.raft.log.LogWindow;

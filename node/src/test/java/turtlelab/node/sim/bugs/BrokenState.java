@@ -8,11 +8,11 @@ import turtlelab.node.consensus.RaftSnapshotMeta;
 import turtlelab.node.consensus.StateMachine;
 import turtlelab.node.consensus.engine.ApplyWorker;
 import turtlelab.node.consensus.engine.EngineEvent;
-import turtlelab.node.consensus.log.WalRules;
 import turtlelab.node.consensus.raft.RaftRules;
+import turtlelab.node.consensus.wal.WalRules;
 import turtlelab.node.sim.NodeBugs;
-import turtlelab.node.sim.state.SimulatedState.StateDisk;
 import turtlelab.node.sim.state.RegisterSnapshot;
+import turtlelab.node.sim.state.SimulatedState.StateDisk;
 
 /** Variants of a node whose disks or apply thread are broken in one place each. */
 final class BrokenState {
@@ -116,9 +116,7 @@ final class BrokenState {
         }
     }
 
-    /**
- * An applier that installs a snapshot without checking it.
- */
+    /** An applier that installs a snapshot without checking it. */
     private record InstallsAnything(ApplyWorker work) implements NodeBugs.ApplyStep {
         InstallsAnything(StateMachine machine, StateMachine.AppliedState start) {
             this(new ApplyWorker(machine, start));

@@ -6,14 +6,15 @@ import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.base.TimeSource;
-import turtlelab.node.sim.NodeStack;
 import turtlelab.node.sim.NodeBugs;
-import turtlelab.node.sim.SimulationPlan;
+import turtlelab.node.sim.NodeStack;
 import turtlelab.node.sim.SeedRunner;
+import turtlelab.node.sim.SimulationPlan;
 import turtlelab.node.sim.member.FullMemberStack;
 
 /**
- * A simulator run for mutation testing: tries seeds until one exposes the bug planted in the node's classes. It is not run on its own; SimulationTest covers the unmodified node.
+ * A simulator run for mutation testing: tries seeds until one exposes the bug planted in the node's
+ * classes. It is not run on its own; SimulationTest covers the unmodified node.
  */
 class MutantSimulation {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -33,13 +34,15 @@ class MutantSimulation {
         run(UnaryOperator.identity(), FullMemberStack::new);
     }
 
-    private static void run(UnaryOperator<SimulationPlan> circumstances, LongFunction<NodeStack> nodes) {
+    private static void run(
+            UnaryOperator<SimulationPlan> circumstances, LongFunction<NodeStack> nodes) {
         var deadline = TimeSource.SYSTEM.deadline(TIMEOUT);
         for (long seed = 1; !TimeSource.SYSTEM.isPast(deadline); seed++) {
             var random = new SplittableRandom(seed);
             var plan = circumstances.apply(SimulationPlan.of(random));
             var violation =
-                    SeedRunner.run(plan, nodes.apply(seed), NodeBugs.NONE, random, false).violation();
+                    SeedRunner.run(plan, nodes.apply(seed), NodeBugs.NONE, random, false)
+                            .violation();
             if (violation != null) {
                 throw new AssertionError("seed " + seed + ": " + violation.getMessage());
             }

@@ -21,14 +21,12 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.SplittableRandom;
 import turtlelab.node.sim.NodeBugs;
+import turtlelab.node.sim.SeedRunner;
 import turtlelab.node.sim.SimulationPlan;
 import turtlelab.node.sim.SimulationPlan.ResidualFault;
-import turtlelab.node.sim.SeedRunner;
 import turtlelab.node.sim.check.InvariantViolation.Invariant;
 
-/**
- * Deliberately broken variants of the node, and the invariants that each violates.
- */
+/** Deliberately broken variants of the node, and the invariants that each violates. */
 enum SeededBug {
     ACKNOWLEDGES_BEFORE_SYNC(
             BrokenRules.acknowledgesBeforeSync(),
@@ -68,7 +66,8 @@ enum SeededBug {
             LOG_DURABLE,
             VOTE_REMEMBERED,
             NODE_STOPPED),
-    CUTS_CORRUPTION_LIKE_A_TORN_TAIL(BrokenState.truncatesAtCorruption(), LOG_DURABLE, VOTE_REMEMBERED),
+    CUTS_CORRUPTION_LIKE_A_TORN_TAIL(
+            BrokenState.truncatesAtCorruption(), LOG_DURABLE, VOTE_REMEMBERED),
     NO_STICKINESS(BrokenRules.noStickiness(), STABLE_LEADER, LIVENESS),
     LEADER_WITHOUT_CHECK_QUORUM(BrokenRules.withoutCheckQuorum(), LIVENESS),
     LEARNER_COUNTS(BrokenRules.learnerCounts(), VOTERS_ONLY),
@@ -93,9 +92,7 @@ enum SeededBug {
         return SeedRunner.run(plan(SimulationPlan.of(random)), random, nodes, false);
     }
 
-    /**
- * The plan that exposes the bug soonest; most show under any.
- */
+    /** The plan that exposes the bug soonest; most show under any. */
     private SimulationPlan plan(SimulationPlan plan) {
         return switch (this) {
             case NO_STICKINESS -> plan.with(ResidualFault.BRIDGE);

@@ -10,13 +10,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import turtlelab.join.base.ThoroughMode;
+import turtlelab.common.base.ThoroughMode;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.sim.check.InvariantViolation.Invariant;
 
-/**
- * The simulator must detect every seeded bug, through an invariant that the bug violates.
- */
+/** The simulator must detect every seeded bug, through an invariant that the bug violates. */
 class SeededBugsTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Map<SeededBug, Detection> DETECTIONS = new ConcurrentSkipListMap<>();

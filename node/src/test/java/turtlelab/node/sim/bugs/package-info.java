@@ -1,6 +1,4 @@
-/**
- * Deliberately broken nodes, each of which the simulator must detect.
- */
+/** Deliberately broken nodes, each of which the simulator must detect. */
 @NullMarked
 package turtlelab.node.sim.bugs;
 

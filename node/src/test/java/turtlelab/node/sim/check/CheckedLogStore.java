@@ -6,17 +6,15 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.LogPosition;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.RaftMessage;
-import turtlelab.node.consensus.log.LogStore;
+import turtlelab.node.consensus.wal.LogStore;
 import turtlelab.node.sim.check.FaultCoverage.Fact;
 import turtlelab.node.sim.check.InvariantViolation.Invariant;
 
-/**
- * A log store wrapper that checks log matching on writes, and that synced data is recovered.
- */
+/** A log store wrapper that checks log matching on writes, and that synced data is recovered. */
 public final class CheckedLogStore implements LogStore {
     private final LogStore log;
     private final LogModel logModel;
@@ -73,9 +71,7 @@ public final class CheckedLogStore implements LogStore {
         log.close();
     }
 
-    /**
- * The simulator's model of one node's log; it outlives crashes.
- */
+    /** The simulator's model of one node's log; it outlives crashes. */
     public static final class LogModel {
         private final MemberId node;
         private final ClusterModel model;
@@ -95,13 +91,12 @@ public final class CheckedLogStore implements LogStore {
             return terms;
         }
 
-        /**
- * Checks a message that the node sends in its own term.
- */
+        /** Checks a message that the node sends in its own term. */
         public void checkSent(RaftMessage message) {
             var asksForLater =
                     message instanceof RaftMessage.PreVoteRequest
-                            || (message instanceof RaftMessage.PreVoteResponse vote && vote.granted());
+                            || (message instanceof RaftMessage.PreVoteResponse vote
+                                    && vote.granted());
             if (!asksForLater && message.term() > synced.term()) {
                 throw new InvariantViolation(
                         Invariant.TERM_DURABLE,
@@ -146,9 +141,7 @@ public final class CheckedLogStore implements LogStore {
             untouched = terms.last();
         }
 
-        /**
- * All entries on disk, although recovery loads only the newest.
- */
+        /** All entries on disk, although recovery loads only the newest. */
         private Recovered whole(LogStore log, Recovered newest) throws IOException {
             var entries = new ArrayList<RaftEntry>();
             log.replay(1, entries::add);

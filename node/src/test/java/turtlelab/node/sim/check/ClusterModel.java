@@ -10,16 +10,17 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.LogPosition;
 import turtlelab.node.consensus.Membership;
 import turtlelab.node.consensus.MembershipChange;
 import turtlelab.node.consensus.Peer;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.sim.check.FaultCoverage.Fact;
 import turtlelab.node.sim.check.InvariantViolation.Invariant;
 
 /**
- * The simulator's model of the committed log. The first node to apply an entry records it; all others must match.
+ * The simulator's model of the committed log. The first node to apply an entry records it; all
+ * others must match.
  */
 public final class ClusterModel {
     private final FaultCoverage coverage;
@@ -37,9 +38,7 @@ public final class ClusterModel {
         return slots.size() - 1L;
     }
 
-    /**
- * The membership at the highest index that any node has applied.
- */
+    /** The membership at the highest index that any node has applied. */
     public Membership membership() {
         return slots.getLast().membership();
     }
@@ -52,13 +51,12 @@ public final class ClusterModel {
         return index <= lastIndex() ? slot(index).hash() : -1;
     }
 
-    /**
- * Records an election win, with the terms of the winner's log.
- */
+    /** Records an election win, with the terms of the winner's log. */
     public void elected(MemberId node, long term, TermLog log) {
         var other = leaders.putIfAbsent(term, node);
         if (other != null && !other.equals(node)) {
-            throw new InvariantViolation(Invariant.ONE_LEADER, "%s and %s in term %d", other, node, term);
+            throw new InvariantViolation(
+                    Invariant.ONE_LEADER, "%s and %s in term %d", other, node, term);
         }
         coverage.count(Fact.LEADERS);
         for (long index = lastIndex(); index > log.start(); index--) {
@@ -79,9 +77,7 @@ public final class ClusterModel {
         }
     }
 
-    /**
- * Records a vote in a term; a candidate votes for itself.
- */
+    /** Records a vote in a term; a candidate votes for itself. */
     public void votes(MemberId node, long term, MemberId candidate) {
         var other = votes.putIfAbsent(new LogPosition(node.value(), term), candidate);
         if (other != null && !other.equals(candidate)) {
@@ -95,9 +91,7 @@ public final class ClusterModel {
         }
     }
 
-    /**
- * Records that a node logged an entry after one of the given term.
- */
+    /** Records that a node logged an entry after one of the given term. */
     public void logged(MemberId node, RaftEntry entry, long previousTerm) {
         var digest = SimulationTrace.mix(digest(entry), previousTerm);
         var known = positions.putIfAbsent(entry.position(), digest);
@@ -107,13 +101,12 @@ public final class ClusterModel {
         }
     }
 
-    /**
- * Records an applied entry; a membership change comes with the node's resulting membership.
- */
+    /** Records an applied entry; a membership change comes with the node's resulting membership. */
     public void applied(
             MemberId node, RaftEntry entry, long nodeTerm, @Nullable Change change, long hash) {
         if (entry.index() > lastIndex() + 1) {
-            throw new InvariantViolation(Invariant.APPLY_IN_ORDER, "%s skips to %d", node, entry.index());
+            throw new InvariantViolation(
+                    Invariant.APPLY_IN_ORDER, "%s skips to %d", node, entry.index());
         }
         if (entry.index() == lastIndex() + 1) {
             write(entry, nodeTerm, change);
@@ -135,10 +128,12 @@ public final class ClusterModel {
     }
 
     /**
- * Records the bootstrap entries, which are committed from the start.
- * @return the initial membership
- */
-    public Membership bootstrapped(MemberId node, List<RaftEntry> entries, Collection<Peer> initialMembers) {
+     * Records the bootstrap entries, which are committed from the start.
+     *
+     * @return the initial membership
+     */
+    public Membership bootstrapped(
+            MemberId node, List<RaftEntry> entries, Collection<Peer> initialMembers) {
         var peers = initialMembers.stream().sorted(Comparator.comparing(Peer::id)).toList();
         var membership = Membership.EMPTY;
         for (int i = 0; i < entries.size(); i++) {
@@ -153,7 +148,8 @@ public final class ClusterModel {
 
     public void checkState(MemberId node, long index, long hash) {
         if (index > lastIndex() || slot(index).hash() != hash) {
-            throw new InvariantViolation(Invariant.EQUAL_STATE, "%s differs at index %d", node, index);
+            throw new InvariantViolation(
+                    Invariant.EQUAL_STATE, "%s differs at index %d", node, index);
         }
     }
 
@@ -170,7 +166,8 @@ public final class ClusterModel {
     }
 
     public static long hash(long before, RaftEntry entry) {
-        return SimulationTrace.mix(SimulationTrace.mix(before, entry.index()), digest(entry) ^ entry.term());
+        return SimulationTrace.mix(
+                SimulationTrace.mix(before, entry.index()), digest(entry) ^ entry.term());
     }
 
     private void write(RaftEntry entry, long nodeTerm, @Nullable Change change) {
@@ -193,7 +190,8 @@ public final class ClusterModel {
         var come = new HashSet<>(next.voters());
         come.removeAll(before.membership().voters());
         if (gone.size() + come.size() > 1) {
-            throw new InvariantViolation(Invariant.MEMBERSHIP, "quorums may not overlap at %s", next);
+            throw new InvariantViolation(
+                    Invariant.MEMBERSHIP, "quorums may not overlap at %s", next);
         }
         return next;
     }
@@ -206,9 +204,7 @@ public final class ClusterModel {
         return entry.kind().name().hashCode() + 31L * entry.data().hashCode() + 1;
     }
 
-    /**
- * A change and the membership that the node reports after it.
- */
+    /** A change and the membership that the node reports after it. */
     public record Change(MembershipChange change, Optional<?> refusal, Membership result) {}
 
     /**

@@ -8,7 +8,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Counters of how often each fault had an effect. A batch of seeds with a zero count is inconclusive for that fault.
+ * Counters of how often each fault had an effect. A batch of seeds with a zero count is
+ * inconclusive for that fault.
  */
 public final class FaultCoverage {
     private final Map<Fact, Long> counts = new EnumMap<>(Fact.class);
@@ -82,9 +83,7 @@ public final class FaultCoverage {
         DEFRAGMENTATIONS,
         IMAGES_TAKEN;
 
-        /**
- * The events that can occur on register-only nodes.
- */
+        /** The events that can occur on register-only nodes. */
         public static Set<Fact> ofCore() {
             return EnumSet.range(LEADERS, READS_AT_FOLLOWER);
         }

@@ -5,7 +5,8 @@ import turtlelab.node.consensus.engine.EngineLoop;
 import turtlelab.node.sim.check.InvariantViolation.Invariant;
 
 /**
- * A check that ticks before the next due timer have no effect, since a real node sleeps through them.
+ * A check that ticks before the next due timer have no effect, since a real node sleeps through
+ * them.
  */
 public final class IdleTickCheck {
     private long deeds;
@@ -15,16 +16,12 @@ public final class IdleTickCheck {
         deeds++;
     }
 
-    /**
- * Wraps a port of the engine so that each use counts as an effect.
- */
+    /** Wraps a port of the engine so that each use counts as an effect. */
     public <T> Consumer<T> watching(Consumer<T> port) {
         return port.andThen(_ -> acted());
     }
 
-    /**
- * Checks that a tick which the engine declared idle has no effect.
- */
+    /** Checks that a tick which the engine declared idle has no effect. */
     public void check(EngineLoop engine, Runnable tick) {
         int toDuty = engine.ticksUntilDue();
         long before = deeds;

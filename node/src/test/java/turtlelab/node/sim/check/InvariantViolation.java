@@ -18,9 +18,7 @@ public final class InvariantViolation extends RuntimeException {
         return invariant;
     }
 
-    /**
- * The invariants that are checked continuously.
- */
+    /** The invariants that are checked continuously. */
     public enum Invariant {
         /** At most one leader in each term. */
         ONE_LEADER,
@@ -30,45 +28,36 @@ public final class InvariantViolation extends RuntimeException {
         LEADER_COMPLETENESS,
         /** A leader commits by counting only entries of its own term. */
         OWN_TERM_COUNTED,
-        /**
- * Every node applies the committed entry at each index.
- */
+        /** Every node applies the committed entry at each index. */
         COMMITTED_STAYS,
         /** Entries are applied in order and once, and never go back. */
         APPLY_IN_ORDER,
         /** Equal state at equal applied index. */
         EQUAL_STATE,
-        /**
- * A response is never older than one that completed before its request.
- */
+        /** A response is never older than one that completed before its request. */
         LINEARIZABLE,
         /** Term and vote, once synced, are never forgotten. */
         VOTE_REMEMBERED,
-        /**
- * No message is sent in a term that is not yet durable.
- */
+        /** No message is sent in a term that is not yet durable. */
         TERM_DURABLE,
         /** Entries, once synced, are found again. */
         LOG_DURABLE,
         /**
- * Each node has the membership of its applied index; quorums of consecutive memberships overlap.
- */
+         * Each node has the membership of its applied index; quorums of consecutive memberships
+         * overlap.
+         */
         MEMBERSHIP,
         /** A leader has one membership change under way at most. */
         ONE_CHANGE,
         /** Only voters campaign, and none that has yet to apply a committed change of members. */
         VOTERS_ONLY,
-        /**
- * A tick that a node may sleep through only advances counters.
- */
+        /** A tick that a node may sleep through only advances counters. */
         QUIET_TICKS,
         /** A node that should run stops, or throws. */
         NODE_STOPPED,
         /** With a healed quorum, writes and reads succeed within a bounded time. */
         LIVENESS,
-        /**
- * A leader that reaches a quorum stays leader.
- */
+        /** A leader that reaches a quorum stays leader. */
         STABLE_LEADER
     }
 }

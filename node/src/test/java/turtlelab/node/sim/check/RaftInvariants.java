@@ -5,15 +5,11 @@ import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.engine.EngineLoop;
 import turtlelab.node.sim.check.InvariantViolation.Invariant;
 
-/**
- * Invariant checks on one node's Raft core and its outgoing messages.
- */
+/** Invariant checks on one node's Raft core and its outgoing messages. */
 public final class RaftInvariants {
     private RaftInvariants() {}
 
-    /**
- * Checks the effective membership and pending changes.
- */
+    /** Checks the effective membership and pending changes. */
     public static void check(EngineLoop engine, ClusterModel model) {
         var status = engine.status();
         model.checkMembership(status.self(), status.appliedIndex(), status.membership());
@@ -33,9 +29,7 @@ public final class RaftInvariants {
         }
     }
 
-    /**
- * A node that starts a campaign must use the newest membership it knows.
- */
+    /** A node that starts a campaign must use the newest membership it knows. */
     public static void checkCampaign(EngineLoop engine) {
         var status = engine.status();
         for (long i = status.appliedIndex() + 1; i <= status.commitIndex(); i++) {
@@ -65,9 +59,7 @@ public final class RaftInvariants {
         }
     }
 
-    /**
- * Checks which nodes grant and request votes.
- */
+    /** Checks which nodes grant and request votes. */
     public static void check(EngineLoop engine, RaftMessage message, ClusterModel model) {
         switch (message) {
             case RaftMessage.VoteRequest request -> {

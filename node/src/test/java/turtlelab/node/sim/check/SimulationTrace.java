@@ -5,9 +5,7 @@ import java.util.Deque;
 import java.util.List;
 import turtlelab.node.consensus.RaftMessage;
 
-/**
- * The events of a run, as a hash that two runs of a seed must share, and optionally as text.
- */
+/** The events of a run, as a hash that two runs of a seed must share, and optionally as text. */
 public final class SimulationTrace {
     private static final int KEPT = Integer.getInteger("sim.words", 150);
 
@@ -34,9 +32,7 @@ public final class SimulationTrace {
         }
     }
 
-    /**
- * Records a delivered message; heartbeats are left out of the text.
- */
+    /** Records a delivered message; heartbeats are left out of the text. */
     public void arrives(RaftMessage message) {
         var route = message.from().value() << 8 | message.to().value();
         hash = mix(hash ^ scheduler.nanos(), message.term() << 16 ^ route);

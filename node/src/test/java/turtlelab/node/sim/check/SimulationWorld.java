@@ -1,6 +1,8 @@
 package turtlelab.node.sim.check;
 
-/**
- * The objects that all parts of one run share.
- */
-public record SimulationWorld(VirtualScheduler scheduler, SimulationTrace trace, FaultCoverage coverage, ClusterModel model) {}
+/** The objects that all parts of one run share. */
+public record SimulationWorld(
+        VirtualScheduler scheduler,
+        SimulationTrace trace,
+        FaultCoverage coverage,
+        ClusterModel model) {}

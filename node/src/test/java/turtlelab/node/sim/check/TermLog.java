@@ -2,8 +2,8 @@ package turtlelab.node.sim.check;
 
 import java.util.ArrayList;
 import java.util.List;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.LogPosition;
+import turtlelab.node.consensus.RaftEntry;
 
 /** The terms of a log, by index. */
 public final class TermLog {
@@ -34,9 +34,7 @@ public final class TermLog {
         terms.add(position.term());
     }
 
-    /**
- * Stores an entry at its index; returns how many entries that truncates.
- */
+    /** Stores an entry at its index; returns how many entries that truncates. */
     int put(RaftEntry entry) {
         var at = (int) (entry.index() - start);
         var cut = terms.size() - at;

@@ -4,9 +4,7 @@ import java.time.Instant;
 import java.util.PriorityQueue;
 import turtlelab.node.base.TimeSource;
 
-/**
- * A virtual clock with an event queue, ordered by time and then by insertion.
- */
+/** A virtual clock with an event queue, ordered by time and then by insertion. */
 public final class VirtualScheduler implements TimeSource {
     public static final long MILLI = 1_000_000;
 
@@ -18,9 +16,7 @@ public final class VirtualScheduler implements TimeSource {
         events.add(new Event(now + nanos, sequence++, action));
     }
 
-    /**
- * Runs all events due up to a time, and advances the clock to it.
- */
+    /** Runs all events due up to a time, and advances the clock to it. */
     public void runUntil(long nanos) {
         for (var next = events.peek(); next != null && next.at <= nanos; next = events.peek()) {
             events.remove();

@@ -1,6 +1,4 @@
-/**
- * The simulator's invariant checks, virtual clock and trace.
- */
+/** The simulator's invariant checks, virtual clock and trace. */
 @NullMarked
 package turtlelab.node.sim.check;
 

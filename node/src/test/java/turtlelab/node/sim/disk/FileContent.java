@@ -3,9 +3,7 @@ package turtlelab.node.sim.disk;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/**
- * A byte array that grows on writes past its end; gaps are filled with zeros.
- */
+/** A byte array that grows on writes past its end; gaps are filled with zeros. */
 final class FileContent {
     private byte[] bytes;
     private int size;

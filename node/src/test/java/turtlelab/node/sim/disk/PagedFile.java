@@ -5,9 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/**
- * The content of a growable file, both in the page cache and on disk.
- */
+/** The content of a growable file, both in the page cache and on disk. */
 final class PagedFile {
     static final int NO_PROCESS = -1;
     private static final int SECTOR = 512;
@@ -85,9 +83,7 @@ final class PagedFile {
         }
     }
 
-    /**
- * Keeps a prefix of the changes, the last of them torn.
- */
+    /** Keeps a prefix of the changes, the last of them torn. */
     private void keepTorn(RandomGenerator random) {
         var torn = random.nextInt(unsynced.size());
         unsynced.subList(0, torn).forEach(this::keep);

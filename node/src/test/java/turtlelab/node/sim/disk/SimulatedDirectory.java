@@ -11,7 +11,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries of a directory behind a page cache: a power loss drops any of the changes since the last sync.
+ * The entries of a directory behind a page cache: a power loss drops any of the changes since the
+ * last sync.
+ *
  * @param <F> the file type
  */
 final class SimulatedDirectory<F> {
@@ -19,9 +21,7 @@ final class SimulatedDirectory<F> {
     private final Map<String, F> durable = new TreeMap<>();
     private final Map<String, F> cached = new TreeMap<>();
 
-    /**
- * A create or rename; without a file, a delete.
- */
+    /** A create or rename; without a file, a delete. */
     private record Change<F>(String from, String to, @Nullable F file) {
         void applyTo(Map<String, F> names) {
             names.remove(from);
@@ -69,9 +69,7 @@ final class SimulatedDirectory<F> {
         unsynced.clear();
     }
 
-    /**
- * Drops some unsynced changes, in the directory and in each remaining file.
- */
+    /** Drops some unsynced changes, in the directory and in each remaining file. */
     void losePower(RandomGenerator random, Consumer<F> forget) {
         for (var change : unsynced) {
             if (random.nextBoolean()) {
@@ -90,25 +88,19 @@ final class SimulatedDirectory<F> {
         cached.clear();
     }
 
-    /**
- * Adds a file durably, bypassing the cache.
- */
+    /** Adds a file durably, bypassing the cache. */
     void putDurably(String name, F file) {
         cached.put(name, file);
         durable.put(name, file);
     }
 
-    /**
- * Removes a file durably, bypassing the cache.
- */
+    /** Removes a file durably, bypassing the cache. */
     void deleteDurably(String name) {
         cached.remove(name);
         durable.remove(name);
     }
 
-    /**
- * A directory with copies of the files.
- */
+    /** A directory with copies of the files. */
     SimulatedDirectory<F> copy(UnaryOperator<F> copying) {
         var copies = new IdentityHashMap<F, F>();
         UnaryOperator<F> once = file -> copies.computeIfAbsent(file, copying);

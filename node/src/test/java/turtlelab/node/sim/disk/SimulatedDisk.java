@@ -3,8 +3,8 @@ package turtlelab.node.sim.disk;
 import java.io.IOException;
 import java.util.List;
 import java.util.random.RandomGenerator;
-import turtlelab.node.consensus.log.LogDirectory;
-import turtlelab.node.consensus.log.LogFile;
+import turtlelab.node.consensus.wal.LogDirectory;
+import turtlelab.node.consensus.wal.LogFile;
 
 /**
  * One directory on a disk with a page cache. What was not synced may survive a loss of power in any
@@ -22,9 +22,7 @@ public final class SimulatedDisk {
         this.faults = faults;
     }
 
-    /**
- * Opens the directory for a new process and invalidates earlier handles.
- */
+    /** Opens the directory for a new process and invalidates earlier handles. */
     public LogDirectory open() {
         syncFails = false;
         return new Handle(++holder);
@@ -35,24 +33,18 @@ public final class SimulatedDisk {
         syncFails = true;
     }
 
-    /**
- * Kills the process; the page cache survives.
- */
+    /** Kills the process; the page cache survives. */
     public void kill() {
         holder++;
     }
 
-    /**
- * Simulates a power loss, which drops part of the unsynced data.
- */
+    /** Simulates a power loss, which drops part of the unsynced data. */
     public void losePower(RandomGenerator random) {
         kill();
         directory.losePower(random, file -> file.losePower(random));
     }
 
-    /**
- * Replaces the disk with an empty one.
- */
+    /** Replaces the disk with an empty one. */
     public void wipe() {
         kill();
         directory.wipe();
@@ -66,16 +58,12 @@ public final class SimulatedDisk {
         return directory.file(name).bytes().clone();
     }
 
-    /**
- * Overwrites a file, bypassing the cache.
- */
+    /** Overwrites a file, bypassing the cache. */
     public void overwrite(String name, byte[] bytes) {
         directory.file(name).overwrite(bytes);
     }
 
-    /**
- * Flips a random bit in the written part of a file with this suffix.
- */
+    /** Flips a random bit in the written part of a file with this suffix. */
     public void flipBit(String suffix, RandomGenerator random) {
         var candidates = files().stream().filter(name -> name.endsWith(suffix)).toList();
         var file = candidates.get(random.nextInt(candidates.size()));

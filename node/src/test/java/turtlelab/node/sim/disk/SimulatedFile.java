@@ -6,11 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.consensus.log.LogFile;
+import turtlelab.node.consensus.wal.LogFile;
 
-/**
- * The content of a file, both in the page cache and on disk.
- */
+/** The content of a file, both in the page cache and on disk. */
 final class SimulatedFile {
     private static final int SECTOR = 512;
 
@@ -48,9 +46,7 @@ final class SimulatedFile {
         cached = durable.clone();
     }
 
-    /**
- * Keeps a prefix of the writes, the last of them torn.
- */
+    /** Keeps a prefix of the writes, the last of them torn. */
     private void keepTorn(RandomGenerator random) {
         var torn = random.nextInt(unsynced.size());
         unsynced.subList(0, torn).forEach(this::keep);
@@ -109,9 +105,7 @@ final class SimulatedFile {
             into.put(cached, (int) position, length);
         }
 
-        /**
- * A failed sync drops the dirty pages, as on Linux, so the next one succeeds.
- */
+        /** A failed sync drops the dirty pages, as on Linux, so the next one succeeds. */
         @Override
         public void force() throws IOException {
             try {

@@ -8,7 +8,13 @@ import turtlelab.node.storage.files.StateFile;
 import turtlelab.node.storage.files.StateFolder;
 
 /**
- * A member's state directory on a disk with a page cache, with no thread, clock or randomness of its own. It is the state's counterpart of {@link SimulatedDisk}; its files can grow and be truncated. <p>All writes survive a kill. A power loss drops part of the unsynced data: any sectors of any writes, the last write torn in mid-sector, sizes as of some earlier moment, and any directory changes.
+ * A member's state directory on a disk with a page cache, with no thread, clock or randomness of
+ * its own. It is the state's counterpart of {@link SimulatedDisk}; its files can grow and be
+ * truncated.
+ *
+ * <p>All writes survive a kill. A power loss drops part of the unsynced data: any sectors of any
+ * writes, the last write torn in mid-sector, sizes as of some earlier moment, and any directory
+ * changes.
  */
 public final class SimulatedFolder {
     private final SimulatedDirectory<PagedFile> directory;
@@ -16,9 +22,7 @@ public final class SimulatedFolder {
     private @Nullable RandomGenerator tearing;
     private int process;
 
-    /**
- * Creates an empty folder.
- */
+    /** Creates an empty folder. */
     public SimulatedFolder() {
         this(new SimulatedDirectory<>());
     }
@@ -28,53 +32,43 @@ public final class SimulatedFolder {
     }
 
     /**
- * Called before each write, sync, truncate, create, rename and delete, as in "write state.mv". If it throws (full disk, I/O error) or calls {@link #kill} or {@link #losePower}, the operation is not performed. All later operations of a killed process throw.
- */
+     * Called before each write, sync, truncate, create, rename and delete, as in "write state.mv".
+     * If it throws (full disk, I/O error) or calls {@link #kill} or {@link #losePower}, the
+     * operation is not performed. All later operations of a killed process throw.
+     */
     public void setFaults(DiskFaultHook faults) {
         this.faults = faults;
     }
 
-    /**
- * From now on, writes that fail or are interrupted by a crash are partly performed.
- */
+    /** From now on, writes that fail or are interrupted by a crash are partly performed. */
     public void tearWrites(RandomGenerator random) {
         this.tearing = random;
     }
 
-    /**
- * Opens the folder for a new process and invalidates earlier handles.
- */
+    /** Opens the folder for a new process and invalidates earlier handles. */
     public StateFolder open() {
         return new Handle(++process);
     }
 
-    /**
- * Kills the process; its writes survive.
- */
+    /** Kills the process; its writes survive. */
     public void kill() {
         process++;
     }
 
-    /**
- * Simulates a power loss, which drops part of the unsynced data.
- */
+    /** Simulates a power loss, which drops part of the unsynced data. */
     public void losePower(RandomGenerator random) {
         kill();
         directory.losePower(random, file -> file.losePower(random));
     }
 
-    /**
- * An independent copy of the disk in its current state.
- */
+    /** An independent copy of the disk in its current state. */
     public SimulatedFolder copy() {
         var copy = new SimulatedFolder(directory.copy(PagedFile::copy));
         copy.process = process;
         return copy;
     }
 
-    /**
- * Replaces the disk with an empty one.
- */
+    /** Replaces the disk with an empty one. */
     public void wipe() {
         kill();
         directory.wipe();
@@ -88,9 +82,7 @@ public final class SimulatedFolder {
         return directory.file(name).bytes();
     }
 
-    /**
- * Adds a file durably, bypassing the cache.
- */
+    /** Adds a file durably, bypassing the cache. */
     public void put(String name, byte[] bytes) {
         directory.putDurably(name, new PagedFile(bytes));
     }

@@ -11,9 +11,7 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.storage.SnapshotMetadata;
 import turtlelab.node.storage.Storage;
 
-/**
- * Tests that the storage runs deterministically on a simulated folder.
- */
+/** Tests that the storage runs deterministically on a simulated folder. */
 class SimulatedFolderTest {
     private static final String FILE = "state.mv";
     private final SimulatedFolder disk = new SimulatedFolder();

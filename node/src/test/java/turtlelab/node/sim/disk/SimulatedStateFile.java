@@ -6,9 +6,7 @@ import java.nio.ByteBuffer;
 import turtlelab.node.storage.files.StateFile;
 import turtlelab.node.storage.files.StateFolder;
 
-/**
- * A process's handle to a simulated state file.
- */
+/** A process's handle to a simulated state file. */
 final class SimulatedStateFile implements StateFile {
     private final String name;
     private final PagedFile file;
@@ -16,17 +14,13 @@ final class SimulatedStateFile implements StateFile {
     private final Access access;
     private boolean closed;
 
-    /**
- * The folder's checks and faults for a process's operations.
- */
+    /** The folder's checks and faults for a process's operations. */
     interface Access {
         boolean lives(int process);
 
         void before(int process, String operation) throws IOException;
 
-        /**
- * How many bytes a failing write still writes.
- */
+        /** How many bytes a failing write still writes. */
         int written(int length);
 
         default void requireAlive(int process, String operation) throws IOException {
@@ -84,9 +78,7 @@ final class SimulatedStateFile implements StateFile {
         file.truncate((int) size);
     }
 
-    /**
- * A failed sync drops the dirty pages, as on Linux, so the next one succeeds.
- */
+    /** A failed sync drops the dirty pages, as on Linux, so the next one succeeds. */
     @Override
     public void sync() throws IOException {
         requireOpen("sync");

@@ -3,19 +3,20 @@ package turtlelab.node.sim.member;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.Membership;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.RaftSnapshotMeta;
 import turtlelab.node.consensus.RaftSnapshotReader;
 import turtlelab.node.consensus.RaftSnapshotWriter;
 import turtlelab.node.consensus.StateMachine;
 import turtlelab.node.replica.LocalReplica;
 import turtlelab.node.sim.NodeBackend;
-import turtlelab.node.sim.check.FaultCoverage.Fact;
 import turtlelab.node.sim.check.ClusterModel;
+import turtlelab.node.sim.check.FaultCoverage.Fact;
 
 /**
- * A replica wrapper that compares the state with the reference after recovery, after each batch and after installing a snapshot.
+ * A replica wrapper that compares the state with the reference after recovery, after each batch and
+ * after installing a snapshot.
  */
 final class CheckedReplica implements StateMachine {
     private final NodeBackend.StartContext context;
@@ -25,7 +26,11 @@ final class CheckedReplica implements StateMachine {
     private long applied;
     private long hash;
 
-    CheckedReplica(NodeBackend.StartContext context, ReferenceState reference, SimulatedWorkers workers, LocalReplica replica) {
+    CheckedReplica(
+            NodeBackend.StartContext context,
+            ReferenceState reference,
+            SimulatedWorkers workers,
+            LocalReplica replica) {
         this.context = context;
         this.reference = reference;
         this.workers = workers;
@@ -101,9 +106,7 @@ final class CheckedReplica implements StateMachine {
         replica.stopped(atRest);
     }
 
-    /**
- * Moves to an index without having applied the entries before it.
- */
+    /** Moves to an index without having applied the entries before it. */
     private void jumpTo(long index) {
         applied = index;
         hash = context.world().model().hashAt(index);

@@ -4,14 +4,12 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.state.Command;
-import turtlelab.node.state.kv.Compare;
-import turtlelab.node.state.kv.KeyRange;
-import turtlelab.node.state.kv.Operation;
+import turtlelab.node.state.mvcc.Compare;
+import turtlelab.node.state.mvcc.KeyRange;
+import turtlelab.node.state.mvcc.Operation;
 import turtlelab.node.state.v2.V2Command;
 
-/**
- * A generator of random commands of every kind, over few keys so that they conflict.
- */
+/** A generator of random commands of every kind, over few keys so that they conflict. */
 final class CommandGenerator {
     private static final int KEYS = 8;
     private static final int LEASES = 4;
@@ -26,10 +24,11 @@ final class CommandGenerator {
     }
 
     /**
- * The next command.
- * @param number a unique number that identifies its value
- * @param term the term in which the target member leads, if it does
- */
+     * The next command.
+     *
+     * @param number a unique number that identifies its value
+     * @param term the term in which the target member leads, if it does
+     */
     Command next(long number, long term) {
         return switch (random.nextInt(20)) {
             case 0 -> new Command.GrantLease(lease(), 5);
@@ -38,7 +37,8 @@ final class CommandGenerator {
             case 3 -> write(new Operation.Delete(KeyRange.single(key()), random.nextBoolean()));
             case 4 -> write(new Operation.Delete(new KeyRange(key(), key()), true));
             case 5, 6, 7, 8 -> write(compareAndSwap(number));
-            case 9 -> new Command.Compact(referenceState.state().kv().revision() - random.nextInt(4));
+            case 9 ->
+                    new Command.Compact(referenceState.state().kv().revision() - random.nextInt(4));
             case 10, 11 -> v2(new V2Command.Set(path(), file(number)));
             case 12 -> v2(new V2Command.CreateInOrder("/queue", file(number)));
             case 13 -> v2(new V2Command.Delete(path(), false, false));
@@ -48,16 +48,12 @@ final class CommandGenerator {
         };
     }
 
-    /**
- * A value that identifies a request.
- */
+    /** A value that identifies a request. */
     static Bytes marker(long number) {
         return Bytes.utf8("#" + number + ";");
     }
 
-    /**
- * A compare-and-swap on the version, as in a client's counter.
- */
+    /** A compare-and-swap on the version, as in a client's counter. */
     private Operation compareAndSwap(long number) {
         var key = key();
         var version = random.nextInt(4);
@@ -96,7 +92,8 @@ final class CommandGenerator {
     }
 
     private V2Command.Condition condition() {
-        return new V2Command.Condition(null, referenceState.state().v2().index() - random.nextInt(6));
+        return new V2Command.Condition(
+                null, referenceState.state().v2().index() - random.nextInt(6));
     }
 
     private Bytes key() {

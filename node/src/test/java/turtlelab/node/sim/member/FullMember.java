@@ -8,16 +8,14 @@ import turtlelab.node.base.ClusterId;
 import turtlelab.node.consensus.Membership;
 import turtlelab.node.replica.LocalReplica;
 import turtlelab.node.replica.ReplicaSettings;
-import turtlelab.node.replica.wire.MembershipCodec;
+import turtlelab.node.replica.codec.MembershipCodec;
 import turtlelab.node.sim.NodeBackend;
 import turtlelab.node.sim.disk.DiskFaultHook;
 import turtlelab.node.sim.disk.SimulatedFolder;
 import turtlelab.node.storage.SnapshotMetadata;
 import turtlelab.node.storage.Storage;
 
-/**
- * A node backend with the real replica, state and storage, on a disk that may crash or fail.
- */
+/** A node backend with the real replica, state and storage, on a disk that may crash or fail. */
 final class FullMember implements NodeBackend {
     private static final String FILE = "state.mv";
     private static final int SOON = 60;
@@ -29,9 +27,7 @@ final class FullMember implements NodeBackend {
     private long durable;
     private int runs;
 
-    /**
- * The effect of a file fault on the process.
- */
+    /** The effect of a file fault on the process. */
     private enum FaultEffect {
         FINE,
         DISK_FAILED,
@@ -39,9 +35,8 @@ final class FullMember implements NodeBackend {
     }
 
     /**
- * 
- * @param snapshot the snapshot that initial members are restored from; null to start empty
- */
+     * @param snapshot the snapshot that initial members are restored from; null to start empty
+     */
     FullMember(ReferenceState reference, @Nullable RestoredSnapshot snapshot) {
         this.reference = reference;
         this.snapshot = snapshot;
@@ -55,7 +50,9 @@ final class FullMember implements NodeBackend {
         reference.begin(initialMembers);
         durable = initialMembers.members().size();
         try (var storage = Storage.open(disk.open(), FILE)) {
-            snapshot.restoreInto(storage, new SnapshotMetadata(durable, 1, MembershipCodec.encode(initialMembers)));
+            snapshot.restoreInto(
+                    storage,
+                    new SnapshotMetadata(durable, 1, MembershipCodec.encode(initialMembers)));
         }
         return true;
     }
@@ -108,9 +105,7 @@ final class FullMember implements NodeBackend {
         return effect != FaultEffect.FINE;
     }
 
-    /**
- * Injects the fault into one of the next writes, syncs, truncations or renames.
- */
+    /** Injects the fault into one of the next writes, syncs, truncations or renames. */
     @Override
     public void injectFileFault(RandomGenerator random) {
         var left = new int[] {random.nextInt(SOON)};

@@ -5,13 +5,14 @@ import java.io.UncheckedIOException;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.sim.NodeBackend;
-import turtlelab.node.sim.SimulatedWorkload;
-import turtlelab.node.sim.SimulatedCluster;
 import turtlelab.node.sim.NodeStack;
+import turtlelab.node.sim.SimulatedCluster;
+import turtlelab.node.sim.SimulatedWorkload;
 import turtlelab.node.sim.check.SimulationWorld;
 
 /**
- * A node stack of full members that share one reference state per run. Every second cluster is restored from a snapshot.
+ * A node stack of full members that share one reference state per run. Every second cluster is
+ * restored from a snapshot.
  */
 public final class FullMemberStack implements NodeStack {
     private static final RestoredSnapshot SNAPSHOT = snapshot();
@@ -43,7 +44,8 @@ public final class FullMemberStack implements NodeStack {
     }
 
     @Override
-    public SimulatedWorkload clients(SimulatedCluster cluster, SimulationWorld world, SplittableRandom random) {
+    public SimulatedWorkload clients(
+            SimulatedCluster cluster, SimulationWorld world, SplittableRandom random) {
         return new MemberClients(cluster, world, random, reference);
     }
 }

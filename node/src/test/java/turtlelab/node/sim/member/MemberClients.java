@@ -7,9 +7,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import turtlelab.node.replica.LocalReplica;
 import turtlelab.node.replica.Outcome;
-import turtlelab.node.sim.SimulatedWorkload;
 import turtlelab.node.sim.SimulatedCluster;
 import turtlelab.node.sim.SimulatedNode;
+import turtlelab.node.sim.SimulatedWorkload;
 import turtlelab.node.sim.check.FaultCoverage.Fact;
 import turtlelab.node.sim.check.InvariantViolation;
 import turtlelab.node.sim.check.InvariantViolation.Invariant;
@@ -17,7 +17,9 @@ import turtlelab.node.sim.check.SimulationWorld;
 import turtlelab.node.storage.StateSnapshotReader;
 
 /**
- * Clients of full members, which send all kinds of writes, reads and maintenance requests. Each response must match the reference state, and none may be older than one that completed before its request.
+ * Clients of full members, which send all kinds of writes, reads and maintenance requests. Each
+ * response must match the reference state, and none may be older than one that completed before its
+ * request.
  */
 final class MemberClients extends SimulatedWorkload {
     private static final int CHUNK_BYTES = 1 << 16;
@@ -26,7 +28,11 @@ final class MemberClients extends SimulatedWorkload {
     private final CommandGenerator generator;
     private long number;
 
-    MemberClients(SimulatedCluster cluster, SimulationWorld world, SplittableRandom random, ReferenceState reference) {
+    MemberClients(
+            SimulatedCluster cluster,
+            SimulationWorld world,
+            SplittableRandom random,
+            ReferenceState reference) {
         super(cluster, world, random);
         this.reference = reference;
         this.generator = new CommandGenerator(random.split(), reference);
@@ -49,7 +55,11 @@ final class MemberClients extends SimulatedWorkload {
         var own = ++number;
         var command = generator.next(own, node.term());
         world.trace().event("client asks n%d for %s", node.number(), command);
-        sendRequest(node, request, replica -> replica.execute(command), outcome -> checkOutcome(own, outcome));
+        sendRequest(
+                node,
+                request,
+                replica -> replica.execute(command),
+                outcome -> checkOutcome(own, outcome));
     }
 
     @Override
@@ -59,7 +69,9 @@ final class MemberClients extends SimulatedWorkload {
         node.withBackend(
                 instance -> {
                     var replica = ((MemberRun) instance).replica();
-                    onResponse(replica.readIndex(), point -> checkRead(request, replica, point.confirmed()));
+                    onResponse(
+                            replica.readIndex(),
+                            point -> checkRead(request, replica, point.confirmed()));
                 });
         world.scheduler().after(TIMEOUT, request::giveUp);
     }
@@ -75,15 +87,14 @@ final class MemberClients extends SimulatedWorkload {
         request.answered(replica.state().appliedIndex());
     }
 
-    /**
- * Handles a response outside its future, which would swallow a violation.
- */
+    /** Handles a response outside its future, which would swallow a violation. */
     private <T> void onResponse(CompletableFuture<T> response, Consumer<T> handler) {
         var _ =
                 response.thenAccept(handler)
                         .exceptionally(
                                 failure -> {
-                                    if (failure.getCause() instanceof InvariantViolation violation) {
+                                    if (failure.getCause()
+                                            instanceof InvariantViolation violation) {
                                         world.scheduler()
                                                 .after(
                                                         0,
@@ -100,13 +111,12 @@ final class MemberClients extends SimulatedWorkload {
     }
 
     private interface Verifier {
-        /**
- * The log index that the response reflects; 0 if there is none.
- */
+        /** The log index that the response reflects; 0 if there is none. */
         long index(Outcome outcome);
     }
 
-    private void sendRequest(SimulatedNode node, Request request, Sender sender, Verifier verifier) {
+    private void sendRequest(
+            SimulatedNode node, Request request, Sender sender, Verifier verifier) {
         node.withBackend(
                 instance ->
                         onResponse(
@@ -145,7 +155,11 @@ final class MemberClients extends SimulatedWorkload {
 
     private void takeSnapshot(SimulatedNode node) {
         world.trace().event("n%d gives an image", node.number());
-        node.withBackend(instance -> onResponse(((MemberRun) instance).replica().maintenance().snapshot(), this::readSnapshot));
+        node.withBackend(
+                instance ->
+                        onResponse(
+                                ((MemberRun) instance).replica().maintenance().snapshot(),
+                                this::readSnapshot));
         scheduleNext();
     }
 
@@ -157,9 +171,7 @@ final class MemberClients extends SimulatedWorkload {
         }
     }
 
-    /**
- * A request to a node, and the highest index in any earlier response.
- */
+    /** A request to a node, and the highest index in any earlier response. */
     private final class Request {
         private final SimulatedNode node;
         private final long floor;
@@ -173,9 +185,8 @@ final class MemberClients extends SimulatedWorkload {
         }
 
         /**
- * 
- * @param index 0 if unknown
- */
+         * @param index 0 if unknown
+         */
         void answered(long index) {
             if (over) {
                 return;

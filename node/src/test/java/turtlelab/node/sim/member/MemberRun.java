@@ -7,20 +7,21 @@ import turtlelab.node.consensus.StateMachine;
 import turtlelab.node.replica.LocalReplica;
 import turtlelab.node.sim.NodeBackend;
 
-/**
- * One run of a full member.
- */
+/** One run of a full member. */
 final class MemberRun implements NodeBackend.Instance {
     private final LocalReplica replica;
     private final CheckedReplica machine;
     private final LongConsumer durable;
 
     /**
- * 
- * @param durable receives the index up to which the state survives any crash
- */
+     * @param durable receives the index up to which the state survives any crash
+     */
     MemberRun(
-            NodeBackend.StartContext context, ReferenceState reference, SimulatedWorkers workers, LocalReplica replica, LongConsumer durable)
+            NodeBackend.StartContext context,
+            ReferenceState reference,
+            SimulatedWorkers workers,
+            LocalReplica replica,
+            LongConsumer durable)
             throws IOException {
         this.replica = replica;
         this.machine = new CheckedReplica(context, reference, workers, replica);

@@ -6,16 +6,17 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
-import turtlelab.join.base.ThoroughMode;
+import turtlelab.common.base.ThoroughMode;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.sim.NodeBugs;
-import turtlelab.node.sim.SimulationPlan;
 import turtlelab.node.sim.SeedRunner;
+import turtlelab.node.sim.SimulationPlan;
 import turtlelab.node.sim.check.FaultCoverage;
 import turtlelab.node.sim.check.FaultCoverage.Fact;
 
 /**
- * Simulates clusters of full members, one per seed. More seeds: {@code -Dmember.seeds=N -Dmember.first=K}.
+ * Simulates clusters of full members, one per seed. More seeds: {@code -Dmember.seeds=N
+ * -Dmember.first=K}.
  */
 class MemberSimulationTest {
     private static final long FIRST = Long.getLong("member.first", 1);
@@ -61,7 +62,12 @@ class MemberSimulationTest {
 
     private static SeedRunner.Result run(long seed, boolean verbose) {
         var random = new SplittableRandom(seed);
-        return SeedRunner.run(SimulationPlan.of(random), new FullMemberStack(seed), NodeBugs.NONE, random, verbose);
+        return SeedRunner.run(
+                SimulationPlan.of(random),
+                new FullMemberStack(seed),
+                NodeBugs.NONE,
+                random,
+                verbose);
     }
 
     private static String report(long seed) {

@@ -3,9 +3,7 @@ package turtlelab.node.sim.member;
 import java.time.Instant;
 import turtlelab.node.base.TimeSource;
 
-/**
- * A virtual clock on which a restarted process never starts at an instant of its previous run.
- */
+/** A virtual clock on which a restarted process never starts at an instant of its previous run. */
 record PerRunTime(TimeSource time, int runs) implements TimeSource {
     @Override
     public long nanos() {

@@ -10,32 +10,33 @@ import java.util.Set;
 import java.util.TreeMap;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.Membership;
 import turtlelab.node.consensus.MembershipChange;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.StateMachine.AppliedChange;
-import turtlelab.node.replica.wire.CommandCodec;
-import turtlelab.node.replica.wire.MalformedCommandException;
-import turtlelab.node.replica.wire.ProposalId;
+import turtlelab.node.replica.codec.CommandCodec;
+import turtlelab.node.replica.codec.MalformedCommandException;
+import turtlelab.node.replica.codec.ProposalId;
 import turtlelab.node.sim.check.InvariantViolation;
 import turtlelab.node.sim.check.InvariantViolation.Invariant;
+import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.MemberRecords;
-import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.ReplicatedState;
 import turtlelab.node.state.StateView;
-import turtlelab.node.state.kv.KeyRange;
-import turtlelab.node.state.kv.KeyValue;
-import turtlelab.node.state.kv.KvResponse;
-import turtlelab.node.state.kv.KvResult;
-import turtlelab.node.state.kv.Operation;
-import turtlelab.node.state.kv.RangeOptions;
+import turtlelab.node.state.mvcc.KeyRange;
+import turtlelab.node.state.mvcc.KeyValue;
+import turtlelab.node.state.mvcc.KvResponse;
+import turtlelab.node.state.mvcc.KvResult;
+import turtlelab.node.state.mvcc.Operation;
+import turtlelab.node.state.mvcc.RangeOptions;
 import turtlelab.node.storage.SnapshotMetadata;
 import turtlelab.node.storage.Storage;
 
 /**
- * The state that every member must match. It is in memory, applies each entry when the first member does, never restarts, and records its hash at every index.
+ * The state that every member must match. It is in memory, applies each entry when the first member
+ * does, never restarts, and records its hash at every index.
  */
 final class ReferenceState {
     private static final KeyRange EVERYTHING =
@@ -54,25 +55,19 @@ final class ReferenceState {
         memberships.put(0L, Membership.EMPTY);
     }
 
-    /**
- * For a cluster that starts empty.
- */
+    /** For a cluster that starts empty. */
     static ReferenceState empty() {
         return new ReferenceState(ReplicatedState.open(Storage.inMemory()));
     }
 
-    /**
- * For a cluster restored from a snapshot; it starts after the bootstrap entries.
- */
+    /** For a cluster restored from a snapshot; it starts after the bootstrap entries. */
     static ReferenceState of(RestoredSnapshot snapshot) {
         var storage = Storage.inMemory();
         snapshot.restoreInto(storage, SnapshotMetadata.ORIGIN);
         return new ReferenceState(ReplicatedState.open(storage));
     }
 
-    /**
- * Starts after the bootstrap entries of the restored initial members.
- */
+    /** Starts after the bootstrap entries of the restored initial members. */
     void begin(Membership initialMembers) {
         if (sums.size() == 1) {
             setMembers(initialMembers);
@@ -88,9 +83,7 @@ final class ReferenceState {
         return memberships.floorEntry(index).getValue();
     }
 
-    /**
- * Called when any member applies a command or an empty entry.
- */
+    /** Called when any member applies a command or an empty entry. */
     void applied(RaftEntry entry) {
         if (isNew(entry)) {
             if (entry.kind() == EntryKind.COMMAND) {
@@ -112,9 +105,7 @@ final class ReferenceState {
         }
     }
 
-    /**
- * Checks a member's state hash.
- */
+    /** Checks a member's state hash. */
     void check(MemberId member, long index, int sum) {
         if (sums.get((int) index) != sum) {
             throw new InvariantViolation(
@@ -122,9 +113,7 @@ final class ReferenceState {
         }
     }
 
-    /**
- * Checks the result that a client received for the entry at an index.
- */
+    /** Checks the result that a client received for the entry at an index. */
     void check(long index, ApplyResult returned) {
         if (!returned.equals(results.get(index))) {
             throw new InvariantViolation(
@@ -136,14 +125,13 @@ final class ReferenceState {
         }
     }
 
-    /**
- * Checks everything that a reader sees.
- */
+    /** Checks everything that a reader sees. */
     void check(StateView seen) {
         var revision = seen.kv().revision();
         var everything = new Operation.Range(EVERYTHING, RangeOptions.asOf(revision));
         if (state.kv().compactedRevision() > revision) {
-            return; // the member has not applied a compaction yet, so there is nothing to compare with
+            return; // the member has not applied a compaction yet, so there is nothing to compare
+            // with
         }
         var expected = state.kv().range(everything);
         var found = seen.kv().range(everything);
@@ -163,16 +151,12 @@ final class ReferenceState {
                 : List.of();
     }
 
-    /**
- * Records that a request was rejected and must never be applied.
- */
+    /** Records that a request was rejected and must never be applied. */
     void rejected(long number) {
         refused.add(CommandGenerator.marker(number));
     }
 
-    /**
- * For readers; at the newest entry that any member has applied.
- */
+    /** For readers; at the newest entry that any member has applied. */
     ReplicatedState state() {
         return state;
     }
@@ -189,7 +173,8 @@ final class ReferenceState {
 
     private boolean isNew(RaftEntry entry) {
         if (entry.index() > sums.size()) {
-            throw new InvariantViolation(Invariant.APPLY_IN_ORDER, "nobody has applied %d", sums.size());
+            throw new InvariantViolation(
+                    Invariant.APPLY_IN_ORDER, "nobody has applied %d", sums.size());
         }
         return entry.index() == sums.size();
     }
@@ -211,11 +196,13 @@ final class ReferenceState {
             }
             if (proposal.command() instanceof Command.Write(Operation.Put(_, var value, _, _, _, _))
                     && refused.contains(value)) {
-                throw new InvariantViolation(Invariant.APPLY_IN_ORDER, "%s was refused", value.utf8());
+                throw new InvariantViolation(
+                        Invariant.APPLY_IN_ORDER, "%s was refused", value.utf8());
             }
             results.put(entry.index(), state.apply(proposal.command(), entry.term()));
         } catch (MalformedCommandException e) {
-            throw new InvariantViolation(Invariant.APPLY_IN_ORDER, "entry %d: %s", entry.index(), e);
+            throw new InvariantViolation(
+                    Invariant.APPLY_IN_ORDER, "entry %d: %s", entry.index(), e);
         }
     }
 }

@@ -11,14 +11,15 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.snapshot.ChecksumPolicy;
 import turtlelab.node.snapshot.SnapshotExport;
 import turtlelab.node.snapshot.SnapshotFile;
-import turtlelab.node.state.StateRestorer;
 import turtlelab.node.state.ReplicatedState;
-import turtlelab.node.storage.StateSnapshotSink;
+import turtlelab.node.state.StateRestorer;
 import turtlelab.node.storage.SnapshotMetadata;
+import turtlelab.node.storage.StateSnapshotSink;
 import turtlelab.node.storage.Storage;
 
 /**
- * A snapshot of an earlier cluster, from which another is restored. Its data is in no entry of the new log.
+ * A snapshot of an earlier cluster, from which another is restored. Its data is in no entry of the
+ * new log.
  */
 final class RestoredSnapshot {
     private static final int REQUESTS = 200;
@@ -32,9 +33,7 @@ final class RestoredSnapshot {
         this.items = items;
     }
 
-    /**
- * A snapshot of a cluster that served requests of every kind.
- */
+    /** A snapshot of a cluster that served requests of every kind. */
     static RestoredSnapshot sample() throws IOException {
         var storage = Storage.inMemory();
         var referenceState = new ReferenceState(ReplicatedState.open(storage));

@@ -6,14 +6,12 @@ import java.util.Deque;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import turtlelab.node.base.work.PeriodicTask;
-import turtlelab.node.base.work.WorkerFactory;
+import turtlelab.node.base.concurrent.PeriodicTask;
+import turtlelab.node.base.concurrent.WorkerFactory;
 import turtlelab.node.sim.SimulatedWorker.Delayer;
 import turtlelab.node.sim.check.VirtualScheduler;
 
-/**
- * A worker factory on the simulation's only thread; each task runs after a random delay.
- */
+/** A worker factory on the simulation's only thread; each task runs after a random delay. */
 final class SimulatedWorkers implements WorkerFactory {
     private static final long MAX_DELAY = 3 * VirtualScheduler.MILLI;
 
@@ -26,9 +24,7 @@ final class SimulatedWorkers implements WorkerFactory {
         this.random = random;
     }
 
-    /**
- * Runs an action whose tasks execute inline.
- */
+    /** Runs an action whose tasks execute inline. */
     <T> T inline(Supplier<T> what) {
         inline = true;
         try {
@@ -39,7 +35,7 @@ final class SimulatedWorkers implements WorkerFactory {
     }
 
     @Override
-    public turtlelab.node.base.work.SerialWorker worker(String name, int maxQueued) {
+    public turtlelab.node.base.concurrent.SerialWorker worker(String name, int maxQueued) {
         return new QueueWorker(maxQueued);
     }
 
@@ -52,7 +48,7 @@ final class SimulatedWorkers implements WorkerFactory {
         return random.nextLong(MAX_DELAY) + 1;
     }
 
-    private final class QueueWorker implements turtlelab.node.base.work.SerialWorker {
+    private final class QueueWorker implements turtlelab.node.base.concurrent.SerialWorker {
         private final Deque<Runnable> waiting = new ArrayDeque<>();
         private final int maxQueued;
         private boolean dismissed;

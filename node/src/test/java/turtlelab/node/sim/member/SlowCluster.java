@@ -11,17 +11,15 @@ import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.lease.Lessor;
 import turtlelab.node.lease.SimulatedLessors;
 import turtlelab.node.replica.LocalReplica;
-import turtlelab.node.sim.SimulatedCluster;
 import turtlelab.node.sim.NodeBugs;
-import turtlelab.node.sim.check.FaultCoverage;
+import turtlelab.node.sim.SimulatedCluster;
 import turtlelab.node.sim.check.ClusterModel;
-import turtlelab.node.sim.check.VirtualScheduler;
+import turtlelab.node.sim.check.FaultCoverage;
 import turtlelab.node.sim.check.SimulationTrace;
 import turtlelab.node.sim.check.SimulationWorld;
+import turtlelab.node.sim.check.VirtualScheduler;
 
-/**
- * A simulated cluster of full members with slow links or disks, in which nothing is lost.
- */
+/** A simulated cluster of full members with slow links or disks, in which nothing is lost. */
 final class SlowCluster {
     private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(200);
     private static final int MAX_WAIT_MILLIS = 15_000;
@@ -36,8 +34,14 @@ final class SlowCluster {
         random = new SplittableRandom(seed);
         var faultCoverage = new FaultCoverage();
         var world =
-                new SimulationWorld(scheduler, new SimulationTrace(scheduler, false), faultCoverage, new ClusterModel(faultCoverage));
-        cluster = new SimulatedCluster(world, random.split(), new FullMemberStack(seed), NodeBugs.NONE);
+                new SimulationWorld(
+                        scheduler,
+                        new SimulationTrace(scheduler, false),
+                        faultCoverage,
+                        new ClusterModel(faultCoverage));
+        cluster =
+                new SimulatedCluster(
+                        world, random.split(), new FullMemberStack(seed), NodeBugs.NONE);
         cluster.setLinkDelay(Duration.ofMillis(1));
         cluster.bootstrap(random.nextBoolean() ? 3 : 5);
         for (var node : cluster.running()) {

@@ -7,9 +7,7 @@ import turtlelab.node.consensus.StateMachine;
 import turtlelab.node.sim.NodeBackend;
 import turtlelab.node.sim.state.SimulatedState.StateDisk;
 
-/**
- * A node backend made of a {@link SimulatedState} and its {@link StateDisk}.
- */
+/** A node backend made of a {@link SimulatedState} and its {@link StateDisk}. */
 public final class RegisterBackend implements NodeBackend {
     private static final int MAX_TICKS_TO_SYNC = 200;
 
@@ -17,9 +15,8 @@ public final class RegisterBackend implements NodeBackend {
     private StateDisk disk;
 
     /**
- * 
- * @param disks creates a disk that holds a snapshot
- */
+     * @param disks creates a disk that holds a snapshot
+     */
     public RegisterBackend(Function<RegisterSnapshot, StateDisk> disks) {
         this.disks = disks;
         this.disk = disks.apply(RegisterSnapshot.EMPTY);

@@ -43,9 +43,7 @@ public record RegisterSnapshot(
         return new RegisterSnapshot(other, membership, values, hash);
     }
 
-    /**
- * Data and hash only; position and membership are in the snapshot's metadata.
- */
+    /** Data and hash only; position and membership are in the snapshot's metadata. */
     public byte[] bytes() {
         var bytes = new ByteArrayOutputStream();
         try (var out = new DataOutputStream(bytes)) {

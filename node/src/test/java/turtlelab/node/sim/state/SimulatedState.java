@@ -9,16 +9,16 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.LogPosition;
 import turtlelab.node.consensus.Membership;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.RaftSnapshotMeta;
 import turtlelab.node.consensus.RaftSnapshotReader;
 import turtlelab.node.consensus.RaftSnapshotWriter;
 import turtlelab.node.consensus.StateMachine;
-import turtlelab.node.sim.check.FaultCoverage.Fact;
 import turtlelab.node.sim.check.ClusterModel;
+import turtlelab.node.sim.check.FaultCoverage.Fact;
 import turtlelab.node.sim.check.InvariantViolation;
 import turtlelab.node.sim.check.InvariantViolation.Invariant;
 import turtlelab.node.sim.check.SimulationWorld;
@@ -43,7 +43,11 @@ public final class SimulatedState implements StateMachine {
     private int batches;
 
     public SimulatedState(
-            MemberId self, SimulationWorld world, StateDisk disk, Listener listener, LongSupplier term) {
+            MemberId self,
+            SimulationWorld world,
+            StateDisk disk,
+            Listener listener,
+            LongSupplier term) {
         this.self = self;
         this.world = world;
         this.disk = disk;
@@ -175,9 +179,7 @@ public final class SimulatedState implements StateMachine {
         listener.applied(position.index());
     }
 
-    /**
- * A listener for changes of a node's state.
- */
+    /** A listener for changes of a node's state. */
     public interface Listener {
         void written(long value, long index);
 
@@ -186,9 +188,7 @@ public final class SimulatedState implements StateMachine {
         void roleChanged(RoleChange change);
     }
 
-    /**
- * The state's disk: one snapshot, replaced atomically. Broken variants return a wrong one.
- */
+    /** The state's disk: one snapshot, replaced atomically. Broken variants return a wrong one. */
     public static class StateDisk {
         private RegisterSnapshot snapshot;
         private RegisterSnapshot synced;
@@ -210,9 +210,7 @@ public final class SimulatedState implements StateMachine {
             snapshot = synced;
         }
 
-        /**
- * The snapshot that survives a power loss.
- */
+        /** The snapshot that survives a power loss. */
         public final RegisterSnapshot synced() {
             return synced;
         }

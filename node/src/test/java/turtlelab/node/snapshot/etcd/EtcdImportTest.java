@@ -7,9 +7,9 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.state.StateRestorer;
 import turtlelab.node.state.ReplicatedState;
-import turtlelab.node.state.kv.index.PackedRevision;
+import turtlelab.node.state.StateRestorer;
+import turtlelab.node.state.mvcc.index.PackedRevision;
 import turtlelab.node.storage.SnapshotMetadata;
 import turtlelab.node.storage.Storage;
 
@@ -56,7 +56,9 @@ class EtcdImportTest {
         in(EtcdBucket.CLUSTER).entry(Bytes.utf8("downgrade"), Bytes.utf8("{}"));
         in(EtcdBucket.KEY).entry(revision(2), put(2));
         in(EtcdBucket.LEASE)
-                .entry(Bytes.of(7), new ProtoRecord().with(1, 7).with(2, 600).with(3, 20).encoded());
+                .entry(
+                        Bytes.of(7),
+                        new ProtoRecord().with(1, 7).with(2, 600).with(3, 20).encoded());
         in(EtcdBucket.META).entry(Bytes.utf8("confState"), Bytes.utf8("{\"voters\":[1]}"));
         file.entry(EtcdBucket.STORAGE_VERSION, Bytes.utf8("3.6.0"));
         file.entry(Bytes.utf8("term"), Bytes.of(2));
@@ -66,7 +68,10 @@ class EtcdImportTest {
 
     @Test
     void aNewerStorageVersionIsRefused() {
-        assertThatThrownBy(() -> in(EtcdBucket.META).entry(EtcdBucket.STORAGE_VERSION, Bytes.utf8("3.7.0")))
+        assertThatThrownBy(
+                        () ->
+                                in(EtcdBucket.META)
+                                        .entry(EtcdBucket.STORAGE_VERSION, Bytes.utf8("3.7.0")))
                 .hasMessageContaining("etcd 3.7.0");
     }
 
@@ -91,9 +96,11 @@ class EtcdImportTest {
         auth.readHeader(Bytes.utf8("authRevision"), Bytes.of(6));
         auth.readUser(Bytes.utf8("ada"), ada.encoded());
 
-        auth.finish(new ProtoRecord().with(1, 5).withEach(3, List.of(noted)).encoded(), stateRestorer);
+        auth.finish(
+                new ProtoRecord().with(1, 5).withEach(3, List.of(noted)).encoded(), stateRestorer);
 
-        assertThat(ReplicatedState.open(storage).accounts().user("ada").orElseThrow().since()).isEqualTo(6);
+        assertThat(ReplicatedState.open(storage).accounts().user("ada").orElseThrow().since())
+                .isEqualTo(6);
     }
 
     private EtcdImport in(EtcdBucket bucket) {

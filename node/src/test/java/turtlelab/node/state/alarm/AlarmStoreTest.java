@@ -6,12 +6,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
+import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.Rejection;
-import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.ReplicatedState;
-import turtlelab.node.state.kv.KeyRange;
-import turtlelab.node.state.kv.Operation;
+import turtlelab.node.state.mvcc.KeyRange;
+import turtlelab.node.state.mvcc.Operation;
 import turtlelab.node.storage.SnapshotMetadata;
 import turtlelab.node.storage.Storage;
 
@@ -28,7 +28,8 @@ class AlarmStoreTest {
     void withoutSpaceNothingThatAddsDataIsApplied() {
         assertThat(raise(FULL)).isEqualTo(new ApplyResult.Alarmed(List.of(FULL)));
         assertThat(apply(put())).isEqualTo(new ApplyResult.Refused(Rejection.NO_SPACE));
-        assertThat(apply(txn(DELETION, put()))).isEqualTo(new ApplyResult.Refused(Rejection.NO_SPACE));
+        assertThat(apply(txn(DELETION, put())))
+                .isEqualTo(new ApplyResult.Refused(Rejection.NO_SPACE));
         assertThat(apply(txn(DELETION, txn(DELETION, put()))))
                 .as("also deep inside")
                 .isEqualTo(new ApplyResult.Refused(Rejection.NO_SPACE));

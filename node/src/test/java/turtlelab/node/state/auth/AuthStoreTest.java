@@ -9,16 +9,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.replica.wire.CommandCodec;
-import turtlelab.node.replica.wire.ProposalId;
+import turtlelab.node.replica.codec.CommandCodec;
+import turtlelab.node.replica.codec.ProposalId;
 import turtlelab.node.state.Command;
-import turtlelab.node.state.kv.KeyRange;
+import turtlelab.node.state.mvcc.KeyRange;
 import turtlelab.node.storage.Storage;
 import turtlelab.node.storage.files.DiskFolder;
 
-/**
- * Applies random account changes, each through the log encoding.
- */
+/** Applies random account changes, each through the log encoding. */
 class AuthStoreTest {
     private static AccountChange change(Random random) {
         var names = List.of("root", "ann", "öl", "");

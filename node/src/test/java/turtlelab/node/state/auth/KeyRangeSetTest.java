@@ -7,11 +7,9 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.state.kv.KeyRange;
+import turtlelab.node.state.mvcc.KeyRange;
 
-/**
- * Compares merged ranges with a brute-force check of every key.
- */
+/** Compares merged ranges with a brute-force check of every key. */
 class KeyRangeSetTest {
     private static final List<Bytes> KEYS =
             Stream.of("a", "b", "c", "d")
@@ -19,9 +17,7 @@ class KeyRangeSetTest {
                     .map(Bytes::utf8)
                     .toList();
 
-    /**
- * Every third key represents all keys before the next letter.
- */
+    /** Every third key represents all keys before the next letter. */
     private static Bytes key(Random random) {
         return KEYS.get(3 * random.nextInt(4) + random.nextInt(2));
     }

@@ -6,20 +6,18 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.base.Bytes;
+import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.Rejection;
-import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.ReplicatedState;
-import turtlelab.node.state.kv.KeyRange;
-import turtlelab.node.state.kv.KvResponse;
-import turtlelab.node.state.kv.KvResult;
-import turtlelab.node.state.kv.Operation;
-import turtlelab.node.state.kv.RangeOptions;
+import turtlelab.node.state.mvcc.KeyRange;
+import turtlelab.node.state.mvcc.KvResponse;
+import turtlelab.node.state.mvcc.KvResult;
+import turtlelab.node.state.mvcc.Operation;
+import turtlelab.node.state.mvcc.RangeOptions;
 import turtlelab.node.storage.Storage;
 
-/**
- * Tests of leases and their attached keys.
- */
+/** Tests of leases and their attached keys. */
 class LeaseStoreTest {
     private static final long TERM = 3;
 

@@ -23,9 +23,7 @@ class ChunkFileTest {
     private MVStore store;
     private ChunkFile file;
 
-    /**
- * The ways in which MVStore writes on its own.
- */
+    /** The ways in which MVStore writes on its own. */
     enum OwnWrite {
         COMMIT,
         TRY_COMMIT,
@@ -121,9 +119,7 @@ class ChunkFileTest {
         file.truncate(file.size() - 1);
     }
 
-    /**
- * A file written before superblocks existed, as left by a kill.
- */
+    /** A file written before superblocks existed, as left by a kill. */
     @Test
     void aFileOfMvStoreItselfIsOpenedAndGoesOn(@TempDir Path folder) throws IOException {
         var name = folder.resolve(FILE);

@@ -20,7 +20,8 @@ public final class LeaderConflict {
                     "two leaders in term %d: %s and %s"
                             .formatted(message.term(), leader, message.from()));
         }
-        if (message instanceof RaftMessage.AppendEntries append && contradicts(append, log, commit)) {
+        if (message instanceof RaftMessage.AppendEntries append
+                && contradicts(append, log, commit)) {
             return Optional.of(
                     "leader %s of term %d lacks committed entries"
                             .formatted(message.from(), message.term()));
@@ -29,7 +30,8 @@ public final class LeaderConflict {
     }
 
     /** By the log matching property, comparing the last committed index in the append suffices. */
-    private static boolean contradicts(RaftMessage.AppendEntries append, LogWindow log, long commit) {
+    private static boolean contradicts(
+            RaftMessage.AppendEntries append, LogWindow log, long commit) {
         long index = Math.min(commit, append.lastIndex());
         long offset = index - append.previous().index();
         if (offset < 0 || log.term(index) < 0) {

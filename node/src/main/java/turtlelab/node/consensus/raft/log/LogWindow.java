@@ -4,11 +4,12 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.LogPosition;
+import turtlelab.node.consensus.RaftEntry;
 
 /**
- * The in-memory log: consecutive entries after a start position, which marks the truncated prefix. A ring buffer, so truncating either end copies nothing.
+ * The in-memory log: consecutive entries after a start position, which marks the truncated prefix.
+ * A ring buffer, so truncating either end copies nothing.
  */
 public final class LogWindow {
     private @Nullable RaftEntry[] ring = new RaftEntry[1024];
@@ -81,9 +82,7 @@ public final class LogWindow {
         bytes += entry.size();
     }
 
-    /**
- * Drops the entry at the index and all later ones.
- */
+    /** Drops the entry at the index and all later ones. */
     public void truncateFrom(long index) {
         while (lastIndex() >= index) {
             drop(lastIndex());
@@ -101,9 +100,7 @@ public final class LogWindow {
         }
     }
 
-    /**
- * Drops all entries and continues after a position.
- */
+    /** Drops all entries and continues after a position. */
     public void restart(LogPosition position) {
         Arrays.fill(ring, null);
         start = position;
@@ -111,9 +108,7 @@ public final class LogWindow {
         bytes = 0;
     }
 
-    /**
- * Returns entries in an inclusive range up to a byte limit, which the first may exceed.
- */
+    /** Returns entries in an inclusive range up to a byte limit, which the first may exceed. */
     public List<RaftEntry> slice(long from, long to, long maxBytes) {
         long budget = maxBytes - (from <= to ? get(from).size() : 0);
         long end = from;

@@ -9,7 +9,8 @@ import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.LogPosition;
 
 /**
- * A tracker of pending disk writes and of the last durable index. Truncating the log lowers the indexes of pending tasks, so an entry never counts as durable through the one it replaced.
+ * A tracker of pending disk writes and of the last durable index. Truncating the log lowers the
+ * indexes of pending tasks, so an entry never counts as durable through the one it replaced.
  */
 public final class UnstableLog {
     private final Deque<Pending> pending = new ArrayDeque<>();
@@ -34,16 +35,12 @@ public final class UnstableLog {
         return persisted;
     }
 
-    /**
- * The durable term and vote.
- */
+    /** The durable term and vote. */
     public HardState onDisk() {
         return onDisk;
     }
 
-    /**
- * Records that the log was truncated from this index on.
- */
+    /** Records that the log was truncated from this index on. */
     public void truncateFrom(long index) {
         unsavedFrom = Math.min(unsavedFrom, index);
         limit(index - 1);

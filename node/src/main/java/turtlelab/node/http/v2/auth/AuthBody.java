@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.node.state.v2.auth.V2Permissions;
 
 /**
- * The JSON body of a user or role request, parsed as leniently as in Go: names in any case, and nulls.
+ * The JSON body of a user or role request, parsed as leniently as in Go: names in any case, and
+ * nulls.
  */
 final class AuthBody {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -23,9 +24,7 @@ final class AuthBody {
         this.root = root;
     }
 
-    /**
- * Thrown for invalid JSON or a value of the wrong type.
- */
+    /** Thrown for invalid JSON or a value of the wrong type. */
     static final class InvalidException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -46,24 +45,18 @@ final class AuthBody {
         }
     }
 
-    /**
- * Empty if absent.
- */
+    /** Empty if absent. */
     String text(String name) throws InvalidException {
         var node = field(root, name);
         return node.isEmpty() ? "" : text(node.get());
     }
 
-    /**
- * Null if absent.
- */
+    /** Null if absent. */
     @Nullable List<String> texts(String name) throws InvalidException {
         return texts(root, name);
     }
 
-    /**
- * Null if absent.
- */
+    /** Null if absent. */
     @Nullable V2Permissions permissions(String name) throws InvalidException {
         var node = field(root, name);
         if (node.isEmpty()) {
@@ -77,7 +70,8 @@ final class AuthBody {
         return new V2Permissions(texts(lists, "read"), texts(lists, "write"));
     }
 
-    private static @Nullable List<String> texts(JsonNode object, String name) throws InvalidException {
+    private static @Nullable List<String> texts(JsonNode object, String name)
+            throws InvalidException {
         var node = field(object, name);
         if (node.isEmpty()) {
             return null;

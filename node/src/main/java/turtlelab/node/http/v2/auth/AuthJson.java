@@ -21,9 +21,7 @@ final class AuthJson {
         return new GoJson().begin().field("enabled", enabled).end() + "\n";
     }
 
-    /**
- * A user with role names only, as returned by a change.
- */
+    /** A user with role names only, as returned by a change. */
     static String changed(V2User user) {
         var writer = new AuthJson();
         writer.json.begin().field("user", user.name());
@@ -37,9 +35,7 @@ final class AuthJson {
         return writer.json + "\n";
     }
 
-    /**
- * A user with full role definitions.
- */
+    /** A user with full role definitions. */
     static String of(V2User user, List<V2Role> roles) {
         var writer = new AuthJson();
         writer.user(user, roles);

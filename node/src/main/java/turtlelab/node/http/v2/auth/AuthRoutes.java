@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.node.auth.PasswordHasher;
 import turtlelab.node.auth.V2Authorizer;
 import turtlelab.node.http.GoHttpErrors;
-import turtlelab.node.http.v2.wire.V2Callers;
 import turtlelab.node.http.v2.wire.GoEscapes;
-import turtlelab.node.http.v2.wire.V2Replies;
 import turtlelab.node.http.v2.wire.HttpResource;
+import turtlelab.node.http.v2.wire.V2Callers;
+import turtlelab.node.http.v2.wire.V2Replies;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.v2.V2Path;
 import turtlelab.node.state.v2.auth.V2AuthCommand;
@@ -22,9 +22,7 @@ import turtlelab.node.state.v2.auth.V2AuthView;
 import turtlelab.node.state.v2.auth.V2Permissions;
 import turtlelab.node.state.v2.auth.V2Role;
 
-/**
- * The {@code /v2/auth} routes. They require root once auth is enabled.
- */
+/** The {@code /v2/auth} routes. They require root once auth is enabled. */
 public final class AuthRoutes {
     private static final String PREFIX = "/v2/auth";
     private static final int MAX_BODY = 1 << 20;
@@ -42,9 +40,7 @@ public final class AuthRoutes {
         this.proposer = new V2AuthProposer(replica);
     }
 
-    /**
- * A handler for one user or role.
- */
+    /** A handler for one user or role. */
     private interface ItemHandler {
         void handle(Context ctx, String name) throws Exception;
     }
@@ -55,9 +51,7 @@ public final class AuthRoutes {
         collection(routes, "/roles", this::roles, this::role);
     }
 
-    /**
- * Registers a collection and its elements, with and without a trailing slash.
- */
+    /** Registers a collection and its elements, with and without a trailing slash. */
     private void collection(RoutesConfig routes, String path, Handler list, ItemHandler item) {
         HttpResource.of(PREFIX + path, "GET").register(routes, forRoot(list));
         HttpResource.anyMethod(PREFIX + path + "/*")

@@ -3,28 +3,27 @@ package turtlelab.node.http.v2.auth;
 import io.javalin.http.Context;
 import java.util.List;
 import turtlelab.node.http.v2.wire.RaftFailures;
-import turtlelab.node.http.v2.wire.V2Replies;
 import turtlelab.node.http.v2.wire.ReplicaFutures;
+import turtlelab.node.http.v2.wire.V2Replies;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.replica.Outcome.Reason;
 import turtlelab.node.replica.Replica;
+import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.Rejection;
-import turtlelab.node.state.ApplyResult;
-import turtlelab.node.state.v2.auth.V2AuthResult;
 import turtlelab.node.state.v2.auth.V2AuthCommand;
+import turtlelab.node.state.v2.auth.V2AuthResult;
 
-/**
- * A helper that proposes a user or role change and responds with its outcome.
- */
+/** A helper that proposes a user or role change and responds with its outcome. */
 record V2AuthProposer(Replica replica) {
     void propose(Context ctx, V2AuthCommand command) throws InterruptedException {
         respond(ctx, command, outcome(command));
     }
 
     /**
- * Puts a user with an empty role list, which etcd distinguishes from an absent one. Uses two existing commands, because a new command would stop older members.
- */
+     * Puts a user with an empty role list, which etcd distinguishes from an absent one. Uses two
+     * existing commands, because a new command would stop older members.
+     */
     void putWithEmptyRoles(Context ctx, V2AuthCommand.PutUser put) throws InterruptedException {
         var create = new V2AuthCommand.CreateUser(put.name(), put.hash(), List.of());
         var outcome = outcome(create);
@@ -42,7 +41,8 @@ record V2AuthProposer(Replica replica) {
 
     private static void respond(Context ctx, V2AuthCommand command, Outcome outcome) {
         switch (outcome) {
-            case Outcome.Applied(ApplyResult.V2Auth(var answer), _, _) -> sendResult(ctx, command, answer);
+            case Outcome.Applied(ApplyResult.V2Auth(var answer), _, _) ->
+                    sendResult(ctx, command, answer);
             case Outcome.Applied(ApplyResult.Refused(var why), _, _)
                     when why == Rejection.REQUEST_TOO_LARGE ->
                     V2Replies.message(ctx, 400, "etcdserver: request is too large");

@@ -1,6 +1,4 @@
-/**
- * The {@code /v2/auth} routes: users, roles, and enabling auth.
- */
+/** The {@code /v2/auth} routes: users, roles, and enabling auth. */
 @NullMarked
 package turtlelab.node.http.v2.auth;
 

@@ -5,13 +5,9 @@ import turtlelab.node.state.v2.V2Command;
 import turtlelab.node.state.v2.V2Command.Condition;
 import turtlelab.node.state.v2.V2Command.Content;
 
-/**
- * A translator of v2 write requests into commands.
- */
+/** A translator of v2 write requests into commands. */
 final class KeysCommands {
-    /**
- * etcd counts nanoseconds in 63 bits; a later expiration means never.
- */
+    /** etcd counts nanoseconds in 63 bits; a later expiration means never. */
     private static final long LAST_SECOND = Long.MAX_VALUE / 1_000_000_000L;
 
     private KeysCommands() {}
@@ -53,8 +49,9 @@ final class KeysCommands {
     }
 
     /**
- * A create is never a refresh, so watchers are notified. Decided before the proposal, so that log entries of earlier versions keep their meaning.
- */
+     * A create is never a refresh, so watchers are notified. Decided before the proposal, so that
+     * log entries of earlier versions keep their meaning.
+     */
     private static Content created(Content content) {
         return new Content(content.value(), content.dir(), content.expiresAtMillis(), false);
     }

@@ -20,9 +20,7 @@ final class KeysParameters {
         this.form = form;
     }
 
-    /**
- * The result of the validation.
- */
+    /** The result of the validation. */
     sealed interface Checked {
         record Good(KeysRequest request) implements Checked {}
 
@@ -30,9 +28,10 @@ final class KeysParameters {
     }
 
     /**
- * Validates all parameters.
- * @param path already normalized
- */
+     * Validates all parameters.
+     *
+     * @param path already normalized
+     */
     static Checked check(String method, String path, GoForm form) {
         try {
             return new Checked.Good(new KeysParameters(form).request(method, path));
@@ -136,9 +135,7 @@ final class KeysParameters {
         }
     }
 
-    /**
- * Aborts the validation; never escapes this class.
- */
+    /** Aborts the validation; never escapes this class. */
     private static final class ParameterException extends Exception {
         private static final long serialVersionUID = 1L;
         private final V2Code code;

@@ -11,12 +11,11 @@ import turtlelab.node.state.v2.V2Result;
 
 /**
  * The response to a keys request: status, etcd's headers and body.
+ *
  * @param body JSON
  */
 public record KeysReply(int status, Map<String, String> headers, String body) {
-    /**
- * The response for a result of the v2 store.
- */
+    /** The response for a result of the v2 store. */
     static KeysReply result(
             Replica replica, V2Result result, boolean noValueOnSuccess, Instant now) {
         return switch (result) {
@@ -35,16 +34,12 @@ public record KeysReply(int status, Map<String, String> headers, String body) {
         };
     }
 
-    /**
- * The response for a request rejected before it reached the store.
- */
+    /** The response for a request rejected before it reached the store. */
     static KeysReply refused(Replica replica, V2Code code, String cause) {
         return error(replica, new V2Result.Error(code, cause, 0));
     }
 
-    /**
- * The response for a Raft failure.
- */
+    /** The response for a Raft failure. */
     static KeysReply failed(Replica replica, String cause) {
         return refused(replica, V2Code.RAFT_INTERNAL, cause);
     }

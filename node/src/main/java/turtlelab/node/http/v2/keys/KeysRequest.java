@@ -22,9 +22,7 @@ record KeysRequest(
         Optional<Boolean> prevExist,
         OptionalLong ttlSeconds) {
 
-    /**
- * The boolean parameters.
- */
+    /** The boolean parameters. */
     record Flags(
             boolean recursive,
             boolean sorted,

@@ -5,14 +5,14 @@ import io.javalin.http.Context;
 import java.io.IOException;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.http.v2.keys.KeysService.Response;
-import turtlelab.node.http.v2.watch.V2Watcher;
 import turtlelab.node.http.v2.watch.V2WatchService;
-import turtlelab.node.http.v2.wire.V2Callers;
+import turtlelab.node.http.v2.watch.V2Watcher;
 import turtlelab.node.http.v2.wire.GoEscapes;
 import turtlelab.node.http.v2.wire.GoForm;
-import turtlelab.node.http.v2.wire.V2Replies;
 import turtlelab.node.http.v2.wire.HttpResource;
 import turtlelab.node.http.v2.wire.ReplicaFutures;
+import turtlelab.node.http.v2.wire.V2Callers;
+import turtlelab.node.http.v2.wire.V2Replies;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.v2.V2WatchFilter;
 import turtlelab.node.state.v2.V2WatchResult;
@@ -28,7 +28,8 @@ public final class KeysRoutes {
     private final KeysService service;
     private final V2WatchService watchService;
 
-    public KeysRoutes(Replica replica, TimeSource time, KeysService service, V2WatchService watchService) {
+    public KeysRoutes(
+            Replica replica, TimeSource time, KeysService service, V2WatchService watchService) {
         this.replica = replica;
         this.time = time;
         this.service = service;
@@ -87,8 +88,9 @@ public final class KeysRoutes {
     }
 
     /**
- * The first index to watch: the next one by default. One that overflows a long is never reached.
- */
+     * The first index to watch: the next one by default. One that overflows a long is never
+     * reached.
+     */
     private static long from(KeysRequest request, long index) {
         long requested = request.waitIndex();
         return requested == 0 ? index + 1 : requested < 0 ? Long.MAX_VALUE : requested;

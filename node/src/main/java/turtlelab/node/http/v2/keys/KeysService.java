@@ -2,24 +2,22 @@ package turtlelab.node.http.v2.keys;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import turtlelab.node.auth.V2Credentials;
 import turtlelab.node.auth.V2Authorizer;
+import turtlelab.node.auth.V2Credentials;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.http.v2.wire.GoForm;
 import turtlelab.node.http.v2.wire.RaftFailures;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.replica.Outcome.Reason;
 import turtlelab.node.replica.Replica;
+import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.Rejection;
-import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.v2.V2Code;
 import turtlelab.node.state.v2.V2Command;
 import turtlelab.node.state.v2.V2Path;
 
-/**
- * The transport-independent implementation of {@code /v2/keys}. Thread-safe.
- */
+/** The transport-independent implementation of {@code /v2/keys}. Thread-safe. */
 public final class KeysService {
     private final Replica replica;
     private final TimeSource time;
@@ -35,38 +33,35 @@ public final class KeysService {
     }
 
     /**
- * An unvalidated request.
- * @param key the path after {@code /v2/keys}, decoded but not normalized
- */
+     * An unvalidated request.
+     *
+     * @param key the path after {@code /v2/keys}, decoded but not normalized
+     */
     public record RawRequest(String method, String key, GoForm form, V2Credentials caller) {
         private boolean isRead() {
             return method.equals("GET") || method.equals("HEAD");
         }
     }
 
-    /**
- * How a request is answered.
- */
+    /** How a request is answered. */
     public sealed interface Response {
-        /**
- * An immediate reply.
- */
+        /** An immediate reply. */
         record Ready(KeysReply reply) implements Response {}
 
         /**
- * A reply after consensus or the replica's deadline. The consumer builds the reply, to keep that work off the thread that completes the future.
- */
+         * A reply after consensus or the replica's deadline. The consumer builds the reply, to keep
+         * that work off the thread that completes the future.
+         */
         record Later(CompletableFuture<Supplier<KeysReply>> reply) implements Response {}
 
-        /**
- * A watch, which needs a transport that can wait for events.
- */
+        /** A watch, which needs a transport that can wait for events. */
         record Events(KeysRequest request) implements Response {}
     }
 
     /**
- * Replies or starts a Raft operation. Never blocks while authentication is off; checking a password is slow.
- */
+     * Replies or starts a Raft operation. Never blocks while authentication is off; checking a
+     * password is slow.
+     */
     public Response handle(RawRequest raw) throws InterruptedException {
         var method = raw.method();
         var path = V2Path.clean(raw.key());
@@ -81,9 +76,7 @@ public final class KeysService {
         };
     }
 
-    /**
- * The counters of received and failed requests.
- */
+    /** The counters of received and failed requests. */
     public RequestCounts requests() {
         return requests;
     }
@@ -102,16 +95,12 @@ public final class KeysService {
         };
     }
 
-    /**
- * The reply when the replica misses its own deadline.
- */
+    /** The reply when the replica misses its own deadline. */
     KeysReply timedOut() {
         return failed(Reason.TIMED_OUT);
     }
 
-    /**
- * etcd matches permissions against the path without normalizing it.
- */
+    /** etcd matches permissions against the path without normalizing it. */
     private boolean isAllowed(RawRequest raw, KeysRequest request) throws InterruptedException {
         return guard.mayAccess(
                 raw.caller(),

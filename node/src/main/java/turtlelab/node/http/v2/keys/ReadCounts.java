@@ -3,9 +3,7 @@ package turtlelab.node.http.v2.keys;
 import java.util.concurrent.atomic.LongAdder;
 import turtlelab.node.state.v2.V2Result;
 
-/**
- * Counters of the v2 reads that this member served. Thread-safe.
- */
+/** Counters of the v2 reads that this member served. Thread-safe. */
 public final class ReadCounts {
     private final Count plain = new Count();
     private final Count recursive = new Count();
@@ -35,16 +33,12 @@ public final class ReadCounts {
         (result instanceof V2Result.Error ? count.failures : count.successes).increment();
     }
 
-    /**
- * Reads of one key or one directory level.
- */
+    /** Reads of one key or one directory level. */
     public Count plain() {
         return plain;
     }
 
-    /**
- * Reads of a whole subtree.
- */
+    /** Reads of a whole subtree. */
     public Count recursive() {
         return recursive;
     }

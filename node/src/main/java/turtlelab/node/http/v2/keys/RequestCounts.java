@@ -3,10 +3,11 @@ package turtlelab.node.http.v2.keys;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import turtlelab.node.base.LongCounter;
-import turtlelab.node.http.figures.MetricsEndpoint;
+import turtlelab.node.http.metrics.MetricsEndpoint;
 
 /**
- * Counters of valid, authorized v2 key requests and their failures, exported as {@code etcd_http_…}. Thread-safe.
+ * Counters of valid, authorized v2 key requests and their failures, exported as {@code
+ * etcd_http_…}. Thread-safe.
  */
 public final class RequestCounts {
     private static final int FIRST_FAILURE = 400;
@@ -20,19 +21,16 @@ public final class RequestCounts {
         received.computeIfAbsent(method, _ -> new LongCounter()).increment();
     }
 
-    /**
- * Counts the reply if it is a failure, and returns it.
- */
+    /** Counts the reply if it is a failure, and returns it. */
     KeysReply completed(String method, KeysReply reply) {
         if (reply.status() >= FIRST_FAILURE) {
-            failed.computeIfAbsent(new Failure(method, reply.status()), _ -> new LongCounter()).increment();
+            failed.computeIfAbsent(new Failure(method, reply.status()), _ -> new LongCounter())
+                    .increment();
         }
         return reply;
     }
 
-    /**
- * Registers the metrics. Call once.
- */
+    /** Registers the metrics. Call once. */
     public void addTo(MetricsEndpoint metrics) {
         metrics.counters(
                 "etcd_http_received_total",

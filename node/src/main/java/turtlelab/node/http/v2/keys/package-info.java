@@ -1,6 +1,4 @@
-/**
- * The {@code /v2/keys} API: translates parameters to commands and results to responses.
- */
+/** The {@code /v2/keys} API: translates parameters to commands and results to responses. */
 @NullMarked
 package turtlelab.node.http.v2.keys;
 

@@ -13,17 +13,15 @@ import turtlelab.node.http.v2.watch.V2WatchHub;
 import turtlelab.node.http.v2.wire.GoDurationText;
 import turtlelab.node.http.v2.wire.GoJson;
 import turtlelab.node.http.v2.wire.GoTimeText;
-import turtlelab.node.http.v2.wire.V2Replies;
 import turtlelab.node.http.v2.wire.HttpResource;
-import turtlelab.node.peer.traffic.AppendTraffic;
+import turtlelab.node.http.v2.wire.V2Replies;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.MemberTable.MemberInfo;
 import turtlelab.node.state.v2.V2Action;
 import turtlelab.node.state.v2.V2Counts;
+import turtlelab.node.transport.stats.AppendTraffic;
 
-/**
- * The {@code /v2/stats} routes: statistics of this member, its followers and its store.
- */
+/** The {@code /v2/stats} routes: statistics of this member, its followers and its store. */
 public final class StatsRoutes {
     private final Replica replica;
     private final TimeSource time;
@@ -32,9 +30,7 @@ public final class StatsRoutes {
     private final Instant startTime;
     private final AtomicReference<Leadership> leadership;
 
-    /**
- * The counters that are local to this member's v2 API.
- */
+    /** The counters that are local to this member's v2 API. */
     public record Counts(ReadCounts reads, V2WatchHub hub) {}
 
     public StatsRoutes(Replica replica, TimeSource time, AppendTraffic traffic, Counts counts) {
@@ -52,16 +48,12 @@ public final class StatsRoutes {
         HttpResource.of("/v2/stats/store", "GET").register(routes, this::store);
     }
 
-    /**
- * Records the time of a leader change. Without this call the next request records it.
- */
+    /** Records the time of a leader change. Without this call the next request records it. */
     public void leaderChanged(MemberId leader) {
         leadership(leader);
     }
 
-    /**
- * The current leader, and when this member first saw it.
- */
+    /** The current leader, and when this member first saw it. */
     private record Leadership(MemberId leader, Instant since) {}
 
     private void self(Context ctx) {
@@ -86,9 +78,7 @@ public final class StatsRoutes {
         V2Replies.json(ctx, 200, json.toString());
     }
 
-    /**
- * As in etcd, a leader reports its send rate and a follower its receive rate.
- */
+    /** As in etcd, a leader reports its send rate and a follower its receive rate. */
     private void appends(GoJson json, RaftRole role) {
         var received = traffic.received();
         var sent = traffic.sent();

@@ -11,14 +11,13 @@ import turtlelab.node.replica.Replica;
 import turtlelab.node.state.v2.V2Action;
 
 /**
- * The {@code etcd_debugging_store_*} metrics of this member's v2 store. Read and write totals include failures. Failures are also exported separately; etcd counts but never exports them.
+ * The {@code etcd_debugging_store_*} metrics of this member's v2 store. Read and write totals
+ * include failures. Failures are also exported separately; etcd counts but never exports them.
  */
 public final class V2StoreMetrics {
     private V2StoreMetrics() {}
 
-    /**
- * Registers the metrics. Call once.
- */
+    /** Registers the metrics. Call once. */
     public static void register(
             PrometheusRegistry registry, Replica replica, ReadCounts reads, V2WatchHub hub) {
         byAction(
@@ -64,9 +63,7 @@ public final class V2StoreMetrics {
                 .register(registry);
     }
 
-    /**
- * A receiver of the count for each action.
- */
+    /** A receiver of the count for each action. */
     private interface ActionSink {
         void add(String action, long count);
     }

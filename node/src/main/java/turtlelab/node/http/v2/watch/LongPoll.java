@@ -8,12 +8,13 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import turtlelab.node.base.TimeSource;
-import turtlelab.node.front.http.ClientConnection;
 import turtlelab.node.http.v2.wire.V2EventJson;
+import turtlelab.node.listener.http.ClientConnection;
 import turtlelab.node.state.v2.V2Result.Event;
 
 /**
- * The response to a v2 watch: headers at once, then one JSON line per event. It holds no thread while waiting, and ends with the watcher.
+ * The response to a v2 watch: headers at once, then one JSON line per event. It holds no thread
+ * while waiting, and ends with the watcher.
  */
 final class LongPoll implements V2Watcher.Client {
     private static final Logger LOG = LoggerFactory.getLogger(LongPoll.class);
@@ -38,9 +39,7 @@ final class LongPoll implements V2Watcher.Client {
         return new LongPoll(connection, body, time);
     }
 
-    /**
- * The idle timeout applies only during a write, to disconnect a client that does not read.
- */
+    /** The idle timeout applies only during a write, to disconnect a client that does not read. */
     @Override
     public boolean send(Event event) {
         connection.restoreIdleTimeout();
@@ -66,9 +65,7 @@ final class LongPoll implements V2Watcher.Client {
         return connection;
     }
 
-    /**
- * Completes when the response has ended.
- */
+    /** Completes when the response has ended. */
     CompletableFuture<Void> whenEnded() {
         return end;
     }

@@ -9,19 +9,18 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import turtlelab.node.replica.V2Listener;
-import turtlelab.node.state.v2.V2WatchFilter;
 import turtlelab.node.state.v2.V2Path;
 import turtlelab.node.state.v2.V2Result;
 import turtlelab.node.state.v2.V2Result.Event;
 import turtlelab.node.state.v2.V2View;
+import turtlelab.node.state.v2.V2WatchFilter;
 
 /**
- * A registry of v2 watchers. Each event is examined once, on the apply thread. Matching watchers are looked up by path, so thousands of others cost nothing, and are run on virtual threads.
+ * A registry of v2 watchers. Each event is examined once, on the apply thread. Matching watchers
+ * are looked up by path, so thousands of others cost nothing, and are run on virtual threads.
  */
 public final class V2WatchHub implements V2Listener, AutoCloseable {
-    /**
- * The character after the slash: the exclusive upper bound of a directory's descendants.
- */
+    /** The character after the slash: the exclusive upper bound of a directory's descendants. */
     private static final char AFTER_SLASH = '/' + 1;
 
     private final Supplier<V2View> views;
@@ -34,43 +33,37 @@ public final class V2WatchHub implements V2Listener, AutoCloseable {
     private final Executor threads = Thread.ofVirtual().name("v2-watch-", 0)::start;
     private volatile boolean closed;
 
-    /**
- * Confined to the apply thread.
- */
+    /** Confined to the apply thread. */
     private long seen;
 
-    /**
- * The registry key of a watcher; several may share a path.
- */
+    /** The registry key of a watcher; several may share a path. */
     private record WatcherKey(String path, long number) {}
 
     /**
- * Creates an empty hub.
- * @param views supplies the latest state of the tree
- */
+     * Creates an empty hub.
+     *
+     * @param views supplies the latest state of the tree
+     */
     public V2WatchHub(Supplier<V2View> views) {
         this.views = views;
         this.seen = views.get().index();
     }
 
-    /**
- * The number of active watchers.
- */
+    /** The number of active watchers. */
     public int watchers() {
         return count.get();
     }
 
-    /**
- * The total number of watch requests.
- */
+    /** The total number of watch requests. */
     public long requests() {
         return requests.sum();
     }
 
     /**
- * Starts a watch. Past events are sent on another thread.
- * @return the watcher, for ending it
- */
+     * Starts a watch. Past events are sent on another thread.
+     *
+     * @return the watcher, for ending it
+     */
     V2Watcher open(V2Watcher.Options options, V2Watcher.Client client) {
         var watcherKey = new WatcherKey(options.interest().path(), numbers.incrementAndGet());
         var watcher = new V2Watcher(options, new RegisteredClient(client, watcherKey), views);
@@ -138,9 +131,7 @@ public final class V2WatchHub implements V2Listener, AutoCloseable {
         registry.values().forEach(V2Watcher::end);
     }
 
-    /**
- * A client wrapper that unregisters its watcher when it ends.
- */
+    /** A client wrapper that unregisters its watcher when it ends. */
     private final class RegisteredClient implements V2Watcher.Client {
         private final V2Watcher.Client client;
         private final WatcherKey watcherKey;

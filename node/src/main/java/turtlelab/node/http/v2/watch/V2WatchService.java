@@ -3,23 +3,19 @@ package turtlelab.node.http.v2.watch;
 import io.javalin.http.Context;
 import java.io.IOException;
 import turtlelab.node.base.TimeSource;
-import turtlelab.node.front.http.DisconnectDetector;
 import turtlelab.node.http.v2.wire.V2Replies;
+import turtlelab.node.listener.http.DisconnectDetector;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.v2.V2View;
 
-/**
- * A service that turns HTTP requests into v2 watches.
- */
+/** A service that turns HTTP requests into v2 watches. */
 public final class V2WatchService implements AutoCloseable {
     private final Replica replica;
     private final TimeSource time;
     private final V2WatchHub hub;
     private final DisconnectDetector disconnects = DisconnectDetector.start();
 
-    /**
- * Subscribes to the replica's v2 events.
- */
+    /** Subscribes to the replica's v2 events. */
     public V2WatchService(Replica replica, TimeSource time) {
         this.replica = replica;
         this.time = time;
@@ -27,17 +23,16 @@ public final class V2WatchService implements AutoCloseable {
         replica.onV2(hub);
     }
 
-    /**
- * The watcher registry, for statistics.
- */
+    /** The watcher registry, for statistics. */
     public V2WatchHub hub() {
         return hub;
     }
 
     /**
- * Streams events to the client. The history must still contain the start index.
- * @param view the tree as the caller saw it
- */
+     * Streams events to the client. The history must still contain the start index.
+     *
+     * @param view the tree as the caller saw it
+     */
     public void start(Context ctx, V2View view, V2Watcher.Options options) throws IOException {
         ctx.header("Content-Type", "application/json");
         V2Replies.indexHeaders(ctx::header, replica, view.index());

@@ -2,13 +2,15 @@ package turtlelab.node.http.v2.watch;
 
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import turtlelab.node.state.v2.V2WatchFilter;
-import turtlelab.node.state.v2.V2WatchResult;
 import turtlelab.node.state.v2.V2Result.Event;
 import turtlelab.node.state.v2.V2View;
+import turtlelab.node.state.v2.V2WatchFilter;
+import turtlelab.node.state.v2.V2WatchResult;
 
 /**
- * A v2 watch, implemented as a cursor over the event history: it holds no events and no thread. When woken it sends on its own thread, at the client's pace. A client that falls behind the history loses its stream, as in etcd.
+ * A v2 watch, implemented as a cursor over the event history: it holds no events and no thread.
+ * When woken it sends on its own thread, at the client's pace. A client that falls behind the
+ * history loses its stream, as in etcd.
  */
 public final class V2Watcher {
     private final V2WatchFilter interest;
@@ -21,23 +23,20 @@ public final class V2Watcher {
     private boolean sending = true;
     private boolean ended;
 
-    /**
- * A receiver of events. Both methods may block on a slow client.
- */
+    /** A receiver of events. Both methods may block on a slow client. */
     interface Client {
-        /**
- * Returns false if the client can receive no more events.
- */
+        /** Returns false if the client can receive no more events. */
         boolean send(Event event);
 
         void end();
     }
 
     /**
- * The options of a watch.
- * @param from the first index of interest
- * @param stream whether to continue after the first event
- */
+     * The options of a watch.
+     *
+     * @param from the first index of interest
+     * @param stream whether to continue after the first event
+     */
     public record Options(V2WatchFilter interest, long from, boolean stream) {}
 
     V2Watcher(Options options, Client client, Supplier<V2View> views) {
@@ -53,8 +52,9 @@ public final class V2Watcher {
     }
 
     /**
- * Signals a matching event, and starts sending unless already doing so. All earlier matching events must have been offered.
- */
+     * Signals a matching event, and starts sending unless already doing so. All earlier matching
+     * events must have been offered.
+     */
     void offer(long index, Executor threads) {
         synchronized (this) {
             if (ended || index <= examined) {
@@ -70,9 +70,7 @@ public final class V2Watcher {
         threads.execute(this::send);
     }
 
-    /**
- * Sends all available events, initially from the requested index. One thread at a time.
- */
+    /** Sends all available events, initially from the requested index. One thread at a time. */
     void send() {
         while (isActive()) {
             switch (views.get().next(interest, examined + 1)) {
@@ -92,9 +90,7 @@ public final class V2Watcher {
         }
     }
 
-    /**
- * Ends the watch. Any thread may call it.
- */
+    /** Ends the watch. Any thread may call it. */
     void end() {
         synchronized (this) {
             if (ended) {

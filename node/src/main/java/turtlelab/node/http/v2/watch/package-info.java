@@ -1,6 +1,4 @@
-/**
- * Watches of the v2 tree: registration, matching and event delivery.
- */
+/** Watches of the v2 tree: registration, matching and event delivery. */
 @NullMarked
 package turtlelab.node.http.v2.watch;
 

@@ -3,9 +3,7 @@ package turtlelab.node.http.v2.wire;
 import java.math.BigDecimal;
 import java.time.Duration;
 
-/**
- * A formatter that prints durations as Go does: {@code 1h2m3.5s}, {@code 2.25ms}, {@code 0s}.
- */
+/** A formatter that prints durations as Go does: {@code 1h2m3.5s}, {@code 2.25ms}, {@code 0s}. */
 public final class GoDurationText {
     private GoDurationText() {}
 

@@ -4,15 +4,11 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/**
- * A decoder of percent escapes that behaves like Go's {@code net/url}.
- */
+/** A decoder of percent escapes that behaves like Go's {@code net/url}. */
 public final class GoEscapes {
     private GoEscapes() {}
 
-    /**
- * The first invalid escape, as Go would quote it.
- */
+    /** The first invalid escape, as Go would quote it. */
     public static Optional<String> firstBad(String text) {
         for (int i = text.indexOf('%'); i >= 0; i = text.indexOf('%', i + 3)) {
             if (!isHex(text, i + 1) || !isHex(text, i + 2)) {
@@ -22,16 +18,12 @@ public final class GoEscapes {
         return Optional.empty();
     }
 
-    /**
- * Decodes a path, or returns it unchanged if an escape is invalid.
- */
+    /** Decodes a path, or returns it unchanged if an escape is invalid. */
     public static String decodePath(String text) {
         return text.indexOf('%') < 0 || firstBad(text).isPresent() ? text : decode(text);
     }
 
-    /**
- * The same for a query, where a plus is a space.
- */
+    /** The same for a query, where a plus is a space. */
     public static String decodeQuery(String text) {
         return decodePath(text.replace('+', ' '));
     }

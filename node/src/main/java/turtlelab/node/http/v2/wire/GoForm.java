@@ -15,14 +15,10 @@ import org.jspecify.annotations.Nullable;
  * value of a name counts.
  */
 public final class GoForm {
-    /**
- * Go's limit for a form body.
- */
+    /** Go's limit for a form body. */
     static final int MAX_BODY = 10 << 20;
 
-    /**
- * Far more than v2 uses; a map of millions would take a hundred times the body's size.
- */
+    /** Far more than v2 uses; a map of millions would take a hundred times the body's size. */
     static final int MAX_NAMES = 1000;
 
     private static final String URL_ENCODED = "application/x-www-form-urlencoded";
@@ -30,17 +26,13 @@ public final class GoForm {
     private final Map<String, String> values = new LinkedHashMap<>();
     private @Nullable String failure;
 
-    /**
- * The parts of a request that carry parameters.
- */
+    /** The parts of a request that carry parameters. */
     public record Source(
             boolean usesBody, @Nullable String contentType, InputStream body, String query) {}
 
     private GoForm() {}
 
-    /**
- * Parses all parameters. Errors are reported by {@link #failure}.
- */
+    /** Parses all parameters. Errors are reported by {@link #failure}. */
     public static GoForm read(Source source) throws IOException {
         var form = new GoForm();
         if (source.usesBody) {
@@ -50,9 +42,7 @@ public final class GoForm {
         return form;
     }
 
-    /**
- * The first parse error, with Go's text.
- */
+    /** The first parse error, with Go's text. */
     public Optional<String> failure() {
         return Optional.ofNullable(failure);
     }
@@ -109,9 +99,7 @@ public final class GoForm {
         failure = failure == null ? first : failure;
     }
 
-    /**
- * Stores the pair and returns null, or returns the error.
- */
+    /** Stores the pair and returns null, or returns the error. */
     private @Nullable String parsePair(String pair) {
         int equals = pair.indexOf('=');
         var name = equals < 0 ? pair : pair.substring(0, equals);

@@ -55,9 +55,7 @@ public final class GoJson {
         return this;
     }
 
-    /**
- * Writes a number as Go does between 1e-6 and 1e21.
- */
+    /** Writes a number as Go does between 1e-6 and 1e21. */
     public GoJson field(String name, double value) {
         name(name);
         text.append(
@@ -80,16 +78,12 @@ public final class GoJson {
         return endArray();
     }
 
-    /**
- * Writes a field unless it is zero, like {@code omitempty}.
- */
+    /** Writes a field unless it is zero, like {@code omitempty}. */
     public GoJson unlessZero(String name, long value) {
         return value == 0 ? this : field(name, value);
     }
 
-    /**
- * Writes a field unless it is zero, like {@code omitempty}.
- */
+    /** Writes a field unless it is zero, like {@code omitempty}. */
     public GoJson unlessZero(String name, double value) {
         return value == 0 ? this : field(name, value);
     }

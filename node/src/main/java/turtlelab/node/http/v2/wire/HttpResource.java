@@ -7,9 +7,7 @@ import io.javalin.http.HandlerType;
 import java.util.List;
 import turtlelab.node.http.GoHttpErrors;
 
-/**
- * A path and its allowed methods. Any other method gets 405.
- */
+/** A path and its allowed methods. Any other method gets 405. */
 public record HttpResource(String path, List<String> methods) {
     private static final List<HandlerType> ALL =
             List.of(
@@ -30,16 +28,12 @@ public record HttpResource(String path, List<String> methods) {
         return new HttpResource(path, ALL.stream().map(HandlerType::name).toList());
     }
 
-    /**
- * Registers the exact path.
- */
+    /** Registers the exact path. */
     public void register(RoutesConfig routes, Handler handler) {
         add(routes, path, handler);
     }
 
-    /**
- * Registers the path and everything below it.
- */
+    /** Registers the path and everything below it. */
     public void registerTree(RoutesConfig routes, Handler handler) {
         add(routes, path, handler);
         add(routes, path + "/*", handler);

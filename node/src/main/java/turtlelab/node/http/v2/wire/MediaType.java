@@ -7,13 +7,12 @@ import java.util.regex.Pattern;
 
 /**
  * A Content-Type as parsed by Go's {@code mime.ParseMediaType}.
+ *
  * @param essence such as {@code application/json}, in lower case
  * @param failure the parse error, with Go's text
  */
 public record MediaType(String essence, Optional<String> failure) {
-    /**
- * Go's default for a request without a content type.
- */
+    /** Go's default for a request without a content type. */
     static final MediaType UNKNOWN = new MediaType("application/octet-stream", Optional.empty());
 
     private static final String TOKEN = "[^\\s()<>@,;:\\\\\"/\\[\\]?=]+";

@@ -3,9 +3,7 @@ package turtlelab.node.http.v2.wire;
 import turtlelab.node.consensus.RaftRefusal;
 import turtlelab.node.replica.Outcome.Reason;
 
-/**
- * The etcd error texts that v2 returns for Raft failures.
- */
+/** The etcd error texts that v2 returns for Raft failures. */
 public final class RaftFailures {
     private RaftFailures() {}
 

@@ -7,7 +7,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
- * A helper that blocks a request's thread on a replica future. The replica enforces the deadline; the timeout here only guards against a future that never completes.
+ * A helper that blocks a request's thread on a replica future. The replica enforces the deadline;
+ * the timeout here only guards against a future that never completes.
  */
 public final class ReplicaFutures {
     private static final long TIMEOUT_SECONDS = 60;

@@ -2,10 +2,11 @@ package turtlelab.node.http.v2.wire;
 
 import io.javalin.http.Context;
 import turtlelab.node.auth.V2Credentials;
-import turtlelab.node.front.http.ClientConnection;
+import turtlelab.node.listener.http.ClientConnection;
 
 /**
- * A resolver of a v2 request's caller: from the Authorization header, else from the client certificate.
+ * A resolver of a v2 request's caller: from the Authorization header, else from the client
+ * certificate.
  */
 public final class V2Callers {
     private V2Callers() {}

@@ -5,9 +5,7 @@ import turtlelab.node.state.v2.V2Result.Error;
 import turtlelab.node.state.v2.V2Result.Event;
 import turtlelab.node.state.v2.V2Result.Node;
 
-/**
- * A serializer of v2 events and errors in etcd's JSON, with a trailing newline.
- */
+/** A serializer of v2 events and errors in etcd's JSON, with a trailing newline. */
 public final class V2EventJson {
     private final GoJson json = new GoJson();
     private final long nowMillis;
@@ -16,9 +14,7 @@ public final class V2EventJson {
         this.nowMillis = now.toEpochMilli();
     }
 
-    /**
- * Serializes an event. The remaining TTL is relative to {@code now}.
- */
+    /** Serializes an event. The remaining TTL is relative to {@code now}. */
     public static String of(Event event, Instant now) {
         var writer = new V2EventJson(now);
         writer.json.begin().field("action", event.action().wireName());

@@ -5,13 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.BiConsumer;
 import turtlelab.node.replica.Replica;
 
-/**
- * Helpers that write v2 responses with exactly etcd's headers.
- */
+/** Helpers that write v2 responses with exactly etcd's headers. */
 public final class V2Replies {
-    /**
- * The cluster ID header of every keys and members response.
- */
+    /** The cluster ID header of every keys and members response. */
     public static final String CLUSTER_ID = "X-Etcd-Cluster-Id";
 
     private V2Replies() {}
@@ -22,19 +18,16 @@ public final class V2Replies {
                 .result(body.getBytes(StandardCharsets.UTF_8));
     }
 
-    /**
- * Rejects a request from a filter and skips the remaining handlers.
- */
+    /** Rejects a request from a filter and skips the remaining handlers. */
     public static void refuse(Context ctx, Replica replica, int status, String body) {
         ctx.header(CLUSTER_ID, replica.clusterId().hex());
         json(ctx, status, body);
         ctx.skipRemainingHandlers();
     }
 
-    /**
- * Sets the cluster ID, index and term headers of a keys response.
- */
-    public static void indexHeaders(BiConsumer<String, String> header, Replica replica, long index) {
+    /** Sets the cluster ID, index and term headers of a keys response. */
+    public static void indexHeaders(
+            BiConsumer<String, String> header, Replica replica, long index) {
         var status = replica.status();
         header.accept(CLUSTER_ID, replica.clusterId().hex());
         header.accept("X-Etcd-Index", Long.toString(index));
@@ -42,16 +35,12 @@ public final class V2Replies {
         header.accept("X-Raft-Term", Long.toString(status.term()));
     }
 
-    /**
- * Responds to an unauthenticated or unauthorized request outside the keys API.
- */
+    /** Responds to an unauthenticated or unauthorized request outside the keys API. */
     public static void unauthorized(Context ctx) {
         message(ctx, 401, "Insufficient credentials");
     }
 
-    /**
- * Sends an error outside the keys API, without a trailing newline.
- */
+    /** Sends an error outside the keys API, without a trailing newline. */
     public static void message(Context ctx, int status, String message) {
         json(ctx, status, new GoJson().begin().field("message", message).end().toString());
     }

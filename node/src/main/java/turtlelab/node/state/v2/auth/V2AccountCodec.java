@@ -7,9 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
 
-/**
- * The stored encoding of v2 users and roles: kind, then length-prefixed strings and lists.
- */
+/** The stored encoding of v2 users and roles: kind, then length-prefixed strings and lists. */
 final class V2AccountCodec {
     private static final byte USER = 1;
     private static final byte ROLE = 2;
@@ -19,9 +17,7 @@ final class V2AccountCodec {
 
     private V2AccountCodec() {}
 
-    /**
- * A user or a role.
- */
+    /** A user or a role. */
     sealed interface Account {
         record User(V2User user) implements Account {}
 
@@ -71,9 +67,7 @@ final class V2AccountCodec {
         };
     }
 
-    /**
- * The grant and revoke lists given at creation, if any, follow the other fields.
- */
+    /** The grant and revoke lists given at creation, if any, follow the other fields. */
     private static V2Role role(ByteBuffer in) {
         var name = text(in);
         var permissions = permissions(in);

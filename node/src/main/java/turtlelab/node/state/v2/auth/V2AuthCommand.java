@@ -4,7 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of users and roles. The proposer hashes passwords, because salts are random and hashing is slow.
+ * A change of users and roles. The proposer hashes passwords, because salts are random and hashing
+ * is slow.
  */
 public sealed interface V2AuthCommand {
     /**
@@ -30,9 +31,7 @@ public sealed interface V2AuthCommand {
 
     record CreateRole(V2Role role) implements V2AuthCommand {}
 
-    /**
- * Changes permissions; a null {@code grant} or {@code revoke} means none.
- */
+    /** Changes permissions; a null {@code grant} or {@code revoke} means none. */
     record ChangeRole(String name, @Nullable V2Permissions grant, @Nullable V2Permissions revoke)
             implements V2AuthCommand {}
 

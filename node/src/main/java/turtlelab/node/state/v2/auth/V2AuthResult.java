@@ -1,8 +1,6 @@
 package turtlelab.node.state.v2.auth;
 
-/**
- * The result of a {@link V2AuthCommand}.
- */
+/** The result of a {@link V2AuthCommand}. */
 public sealed interface V2AuthResult {
     record Done() implements V2AuthResult {}
 
@@ -15,9 +13,7 @@ public sealed interface V2AuthResult {
     /** Nothing changed; the text is etcd's. */
     record Refused(Reason reason, String text) implements V2AuthResult {}
 
-    /**
- * The reason for a rejection.
- */
+    /** The reason for a rejection. */
     enum Reason {
         INVALID,
         FORBIDDEN,

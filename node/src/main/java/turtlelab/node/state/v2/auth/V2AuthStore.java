@@ -11,12 +11,11 @@ import turtlelab.node.state.v2.V2Store;
 import turtlelab.node.state.v2.auth.V2AuthResult.Reason;
 
 /**
- * A store of v2 users and roles that enforces etcd's rules. Deterministic; apply thread only, except for {@link #view}. Changes are written through immediately.
+ * A store of v2 users and roles that enforces etcd's rules. Deterministic; apply thread only,
+ * except for {@link #view}. Changes are written through immediately.
  */
 public final class V2AuthStore {
-    /**
- * The indexes that etcd uses to create its auth directories before the first change.
- */
+    /** The indexes that etcd uses to create its auth directories before the first change. */
     private static final int SETUP_INDEXES = 4;
 
     private static final Bytes ENABLED = Bytes.utf8("enabled");
@@ -30,9 +29,7 @@ public final class V2AuthStore {
     private int steps;
     private V2AuthView view;
 
-    /**
- * Loads the accounts from a store.
- */
+    /** Loads the accounts from a store. */
     public V2AuthStore(V2Store store) {
         this.store = store;
         store.forEach(
@@ -54,14 +51,13 @@ public final class V2AuthStore {
     }
 
     /**
- * The outcome of a command.
- * @param steps how far etcd's index rises, since etcd keeps accounts in its v2 tree
- */
+     * The outcome of a command.
+     *
+     * @param steps how far etcd's index rises, since etcd keeps accounts in its v2 tree
+     */
     public record Applied(V2AuthResult result, int steps) {}
 
-    /**
- * Applies or rejects a change.
- */
+    /** Applies or rejects a change. */
     public Applied apply(V2AuthCommand command) {
         steps = 0;
         var result =
@@ -94,7 +90,8 @@ public final class V2AuthStore {
     private V2AuthResult createUser(
             String name, @Nullable String hash, @Nullable List<String> given) {
         if (hash == null) {
-            return refused(Reason.INVALID, "Cannot create user " + name + " with an empty password");
+            return refused(
+                    Reason.INVALID, "Cannot create user " + name + " with an empty password");
         }
         prepare();
         if (users.containsKey(name)) {
@@ -184,7 +181,8 @@ public final class V2AuthStore {
         }
         var changed = new V2Role(name, revoke == null ? permissions : permissions.without(revoke));
         if (changed.equals(old)) {
-            return refused(Reason.INVALID, "Role not updated. Use grant/revoke to update the role.");
+            return refused(
+                    Reason.INVALID, "Role not updated. Use grant/revoke to update the role.");
         }
         prepare();
         return put(changed, false);

@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.node.state.v2.V2Path;
 
 /**
- * Key patterns for reading and writing: an exact key, or a prefix followed by {@code *}. A list that was never set is null, which etcd distinguishes from empty.
+ * Key patterns for reading and writing: an exact key, or a prefix followed by {@code *}. A list
+ * that was never set is null, which etcd distinguishes from empty.
  */
 public record V2Permissions(@Nullable List<String> read, @Nullable List<String> write) {
     public static final V2Permissions NONE = new V2Permissions(null, null);
@@ -22,9 +23,7 @@ public record V2Permissions(@Nullable List<String> read, @Nullable List<String> 
         return (read == null || read.isEmpty()) && (write == null || write.isEmpty());
     }
 
-    /**
- * The first duplicate permission in {@code granted}, in etcd's wording; or empty.
- */
+    /** The first duplicate permission in {@code granted}, in etcd's wording; or empty. */
     String duplicate(V2Permissions granted) {
         var reading = duplicate(read, granted.read);
         if (!reading.isEmpty()) {

@@ -5,7 +5,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A v2 role and its permissions.
- * @param grant the grant list sent at creation, or null; it has no effect, but etcd returns it until the role is changed
+ *
+ * @param grant the grant list sent at creation, or null; it has no effect, but etcd returns it
+ *     until the role is changed
  * @param revoke likewise
  */
 public record V2Role(
@@ -16,17 +18,13 @@ public record V2Role(
     /** The role that may do everything; it always exists and never changes. */
     public static final String ROOT = "root";
 
-    /**
- * The role of unauthenticated clients.
- */
+    /** The role of unauthenticated clients. */
     public static final String GUEST = "guest";
 
     static final V2Role ROOT_ROLE = new V2Role(ROOT, V2Permissions.ALL);
     static final V2Role DEFAULT_GUEST = new V2Role(GUEST, V2Permissions.ALL);
 
-    /**
- * A role created without grant or revoke lists.
- */
+    /** A role created without grant or revoke lists. */
     public V2Role(String name, V2Permissions permissions) {
         this(name, permissions, null, null);
     }

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A user of the v2 API.
+ *
  * @param hash the bcrypt hash of the password
  * @param roles null if never set, which etcd distinguishes from an empty list
  */
@@ -18,9 +19,7 @@ public record V2User(String name, String hash, @Nullable List<String> roles) {
         roles = roles == null ? null : List.copyOf(roles);
     }
 
-    /**
- * The effective roles; root always has the root role.
- */
+    /** The effective roles; root always has the root role. */
     public List<String> effectiveRoles() {
         var all = new ArrayList<String>(roles == null ? List.of() : roles);
         if (name.equals(ROOT) && !all.contains(V2Role.ROOT)) {

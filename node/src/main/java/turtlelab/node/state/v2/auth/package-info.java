@@ -1,6 +1,4 @@
-/**
- * Replicated users, roles and permissions of the v2 API.
- */
+/** Replicated users, roles and permissions of the v2 API. */
 @NullMarked
 package turtlelab.node.state.v2.auth;
 

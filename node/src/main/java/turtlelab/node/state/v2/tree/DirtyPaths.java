@@ -4,9 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * The set of paths changed since the last save. Apply thread only.
- */
+/** The set of paths changed since the last save. Apply thread only. */
 final class DirtyPaths {
     private final Set<String> paths = new LinkedHashSet<>();
     private boolean any;
@@ -25,9 +23,7 @@ final class DirtyPaths {
         return any;
     }
 
-    /**
- * Returns the paths and marks them as saved.
- */
+    /** Returns the paths and marks them as saved. */
     List<String> drain() {
         var taken = List.copyOf(paths);
         paths.clear();

@@ -40,16 +40,12 @@ final class V2Children implements Iterable<V2Children.Entry> {
         return null;
     }
 
-    /**
- * A copy with the name mapped to this node.
- */
+    /** A copy with the name mapped to this node. */
     V2Children with(String name, V2Node node) {
         return new V2Children(put(root, name, node));
     }
 
-    /**
- * A copy without the name.
- */
+    /** A copy without the name. */
     V2Children without(String name) {
         return new V2Children(remove(root, name));
     }
@@ -99,9 +95,7 @@ final class V2Children implements Iterable<V2Children.Entry> {
         return first;
     }
 
-    /**
- * Joins two subtrees, whose heights differ by at most two, under the entry and rebalances.
- */
+    /** Joins two subtrees, whose heights differ by at most two, under the entry and rebalances. */
     private static Entry balanced(Entry at, @Nullable Entry left, @Nullable Entry right) {
         int balance = height(left) - height(right);
         if (balance > 1 && left != null) {
@@ -131,9 +125,7 @@ final class V2Children implements Iterable<V2Children.Entry> {
         return entry == null ? 0 : entry.height;
     }
 
-    /**
- * An in-order iterator with a stack of unvisited ancestors.
- */
+    /** An in-order iterator with a stack of unvisited ancestors. */
     private static final class InOrder implements Iterator<Entry> {
         private final ArrayDeque<Entry> pending = new ArrayDeque<>();
 

@@ -3,9 +3,7 @@ package turtlelab.node.state.v2.tree;
 import java.util.Comparator;
 import java.util.TreeSet;
 
-/**
- * A queue of expiring paths, ordered by time and then by path. Apply thread only.
- */
+/** A queue of expiring paths, ordered by time and then by path. Apply thread only. */
 final class V2ExpiryQueue {
     private static final Comparator<Due> SOONEST =
             Comparator.comparingLong(Due::millis).thenComparing(Due::path);

@@ -3,18 +3,14 @@ package turtlelab.node.state.v2.tree;
 import turtlelab.node.state.v2.V2Path;
 import turtlelab.node.state.v2.tree.V2Node.Directory;
 
-/**
- * The result of looking up a path.
- */
+/** The result of looking up a path. */
 sealed interface V2Lookup {
     record Found(V2Node node) implements V2Lookup {}
 
     /** Nothing is there; {@code missing} is the first path on the way that does not exist. */
     record Missing(String missing) implements V2Lookup {}
 
-    /**
- * An ancestor of the path is a file.
- */
+    /** An ancestor of the path is a file. */
     record Blocked(String file) implements V2Lookup {}
 
     /** Walks from the root. */

@@ -1,7 +1,8 @@
 package turtlelab.node.state.v2.tree;
 
 /**
- * A file or directory of the tree. Immutable, so readers may keep any version of the tree. A node does not know its own path.
+ * A file or directory of the tree. Immutable, so readers may keep any version of the tree. A node
+ * does not know its own path.
  */
 sealed interface V2Node {
     Stamps stamps();
@@ -23,13 +24,12 @@ sealed interface V2Node {
     }
 
     /**
- * A node's indexes and expiry.
- * @param expiresAtMillis wall clock; 0 for never
- */
+     * A node's indexes and expiry.
+     *
+     * @param expiresAtMillis wall clock; 0 for never
+     */
     record Stamps(long modifiedIndex, long createdIndex, long expiresAtMillis) {
-        /**
- * For the root, which is never created.
- */
+        /** For the root, which is never created. */
         static final Stamps NONE = new Stamps(0, 0, 0);
 
         static Stamps createdAt(long index, long expiresAtMillis) {

@@ -16,21 +16,22 @@ import turtlelab.node.state.v2.V2Result.Error;
 import turtlelab.node.state.v2.V2Result.Event;
 import turtlelab.node.state.v2.V2Store;
 import turtlelab.node.state.v2.V2View;
-import turtlelab.node.state.v2.history.V2History;
 import turtlelab.node.state.v2.tree.V2Lookup.Blocked;
-import turtlelab.node.state.v2.tree.V2Lookup.Missing;
 import turtlelab.node.state.v2.tree.V2Lookup.Found;
+import turtlelab.node.state.v2.tree.V2Lookup.Missing;
 import turtlelab.node.state.v2.tree.V2Node.Directory;
 import turtlelab.node.state.v2.tree.V2Node.File;
 import turtlelab.node.state.v2.tree.V2Node.Stamps;
 
 /**
- * The v2 key space: directories and files, with one index that each successful change increments. Deterministic: the same commands in the same order give the same trees, results and hashes. <p>Nodes are immutable; a change copies the directories from the root to the node, so {@link #view} is free and never changes. Only views may be used outside the apply thread.
+ * The v2 key space: directories and files, with one index that each successful change increments.
+ * Deterministic: the same commands in the same order give the same trees, results and hashes.
+ *
+ * <p>Nodes are immutable; a change copies the directories from the root to the node, so {@link
+ * #view} is free and never changes. Only views may be used outside the apply thread.
  */
 public final class V2Tree {
-    /**
- * The maximum key depth, which protects the stack. It is the only limit that etcd lacks.
- */
+    /** The maximum key depth, which protects the stack. It is the only limit that etcd lacks. */
     public static final int MAX_LEVELS = 1000;
 
     /** The entry that holds the index; no path looks like it. */
@@ -44,10 +45,11 @@ public final class V2Tree {
     private long index;
 
     /**
- * Loads the last saved tree; empty stores give an empty tree.
- * @param nodes the stored nodes
- * @param events the stored history
- */
+     * Loads the last saved tree; empty stores give an empty tree.
+     *
+     * @param nodes the stored nodes
+     * @param events the stored history
+     */
     public static V2Tree load(V2Store nodes, V2Store events) {
         var tree = new V2Tree();
         nodes.forEach(
@@ -63,9 +65,7 @@ public final class V2Tree {
         return tree;
     }
 
-    /**
- * Applies or rejects a change. Events are returned; there are no callbacks.
- */
+    /** Applies or rejects a change. Events are returned; there are no callbacks. */
     public V2Result apply(V2Command command) {
         if (V2Path.names(command.path()).length > MAX_LEVELS) {
             return error(V2Code.INVALID_FIELD, "more than " + MAX_LEVELS + " levels");
@@ -104,16 +104,12 @@ public final class V2Tree {
         history.skip();
     }
 
-    /**
- * The current tree, for readers on any thread.
- */
+    /** The current tree, for readers on any thread. */
     public V2View view() {
         return new V2TreeView(root, index, expiryQueue.nextMillis(), counts.copy(), history.view());
     }
 
-    /**
- * Writes the changes since the last call. Call before every commit.
- */
+    /** Writes the changes since the last call. Call before every commit. */
     public void save(V2Store nodes, V2Store events) {
         if (dirtyPaths.any()) {
             for (var path : dirtyPaths.drain()) {
@@ -182,8 +178,8 @@ public final class V2Tree {
     }
 
     /**
- * etcd returns the new index in its response, but leaves the directory's own index unchanged.
- */
+     * etcd returns the new index in its response, but leaves the directory's own index unchanged.
+     */
     private V2Result updateDirectory(String path, Directory directory, Content content) {
         if (!content.value().isEmpty()) {
             return error(V2Code.NOT_A_FILE, path);
@@ -254,7 +250,8 @@ public final class V2Tree {
 
     private V2Result expire(long untilMillis) {
         var events = new ArrayList<Event>();
-        while (events.size() < V2Command.Expire.MAX_KEYS && expiryQueue.nextMillis() <= untilMillis) {
+        while (events.size() < V2Command.Expire.MAX_KEYS
+                && expiryQueue.nextMillis() <= untilMillis) {
             var path = expiryQueue.nextPath();
             if (!(V2Lookup.find(root, path) instanceof Found(var node))) {
                 throw new IllegalStateException("an expiration without a node: " + path);
@@ -276,9 +273,7 @@ public final class V2Tree {
         return new Event(action, gone, previous, false, index);
     }
 
-    /**
- * Removes a subtree from the expiry queue and marks its paths as dirty.
- */
+    /** Removes a subtree from the expiry queue and marks its paths as dirty. */
     private void untrack(String path, V2Node node) {
         var pending = new ArrayDeque<Branch>();
         pending.push(new Branch(path, node));

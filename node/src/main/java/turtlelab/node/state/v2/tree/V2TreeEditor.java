@@ -4,16 +4,13 @@ import turtlelab.node.state.v2.V2Path;
 import turtlelab.node.state.v2.tree.V2Node.Directory;
 import turtlelab.node.state.v2.tree.V2Node.Stamps;
 
-/**
- * Path-copying updates of the tree: ancestors are copied, everything else is shared.
- */
+/** Path-copying updates of the tree: ancestors are copied, everything else is shared. */
 final class V2TreeEditor {
     private V2TreeEditor() {}
 
-    /**
- * The tree with this node at the path; missing parent directories are created.
- */
-    static Directory with(Directory root, String path, V2Node node, long index, DirtyPaths dirtyPaths) {
+    /** The tree with this node at the path; missing parent directories are created. */
+    static Directory with(
+            Directory root, String path, V2Node node, long index, DirtyPaths dirtyPaths) {
         var names = V2Path.names(path);
         var parents = new Directory[names.length];
         parents[0] = root;

@@ -6,18 +6,15 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.node.state.v2.V2Action;
 import turtlelab.node.state.v2.V2Code;
 import turtlelab.node.state.v2.V2Counts;
-import turtlelab.node.state.v2.V2WatchFilter;
-import turtlelab.node.state.v2.V2WatchResult;
 import turtlelab.node.state.v2.V2Path;
 import turtlelab.node.state.v2.V2Result;
 import turtlelab.node.state.v2.V2View;
-import turtlelab.node.state.v2.history.V2History;
+import turtlelab.node.state.v2.V2WatchFilter;
+import turtlelab.node.state.v2.V2WatchResult;
 import turtlelab.node.state.v2.tree.V2Node.Directory;
 import turtlelab.node.state.v2.tree.V2Node.File;
 
-/**
- * An immutable view of the tree at one index.
- */
+/** An immutable view of the tree at one index. */
 record V2TreeView(
         Directory root,
         long index,
@@ -28,8 +25,10 @@ record V2TreeView(
     @Override
     public V2Result get(String path, boolean recursive, boolean sorted) {
         return switch (V2Lookup.find(root, path)) {
-            case V2Lookup.Missing(var missing) -> new V2Result.Error(V2Code.KEY_NOT_FOUND, missing, index);
-            case V2Lookup.Blocked(var file) -> new V2Result.Error(V2Code.NOT_A_DIRECTORY, file, index);
+            case V2Lookup.Missing(var missing) ->
+                    new V2Result.Error(V2Code.KEY_NOT_FOUND, missing, index);
+            case V2Lookup.Blocked(var file) ->
+                    new V2Result.Error(V2Code.NOT_A_DIRECTORY, file, index);
             case V2Lookup.Found(File file) -> getEvent(describe(path, file));
             case V2Lookup.Found(Directory directory) ->
                     getEvent(node(path, directory, list(path, directory, recursive)));

@@ -1,6 +1,4 @@
-/**
- * The v2 tree: immutable nodes, path operations and persistence.
- */
+/** The v2 tree: immutable nodes, path operations and persistence. */
 @NullMarked
 package turtlelab.node.state.v2.tree;
 

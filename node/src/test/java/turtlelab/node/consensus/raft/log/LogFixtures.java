@@ -1,9 +1,9 @@
 package turtlelab.node.consensus.raft.log;
 
 import turtlelab.node.base.Bytes;
-import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.LogPosition;
+import turtlelab.node.consensus.RaftEntry;
 
 /** Logs and entries for tests. */
 final class LogFixtures {

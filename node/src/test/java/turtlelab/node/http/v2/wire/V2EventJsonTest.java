@@ -41,7 +41,8 @@ class V2EventJsonTest {
     @Test
     void prevNodeComesAfterNode() {
         var node = new Node("/a", "", false, 0, null, 1, 1);
-        assertThat(V2EventJson.of(event(node, node), NOW)).contains("},\"prevNode\":{\"key\":\"/a\"");
+        assertThat(V2EventJson.of(event(node, node), NOW))
+                .contains("},\"prevNode\":{\"key\":\"/a\"");
     }
 
     @ParameterizedTest

@@ -8,11 +8,6 @@ import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.state.v2.V2Store;
-import turtlelab.node.state.v2.auth.V2AuthResult.Done;
-import turtlelab.node.state.v2.auth.V2AuthResult.OfRole;
-import turtlelab.node.state.v2.auth.V2AuthResult.OfUser;
-import turtlelab.node.state.v2.auth.V2AuthResult.Refused;
-import turtlelab.node.state.v2.auth.V2AuthResult.Reason;
 import turtlelab.node.state.v2.auth.V2AuthCommand.ChangeRole;
 import turtlelab.node.state.v2.auth.V2AuthCommand.ChangeUser;
 import turtlelab.node.state.v2.auth.V2AuthCommand.CreateRole;
@@ -22,6 +17,11 @@ import turtlelab.node.state.v2.auth.V2AuthCommand.DeleteUser;
 import turtlelab.node.state.v2.auth.V2AuthCommand.Disable;
 import turtlelab.node.state.v2.auth.V2AuthCommand.Enable;
 import turtlelab.node.state.v2.auth.V2AuthCommand.PutUser;
+import turtlelab.node.state.v2.auth.V2AuthResult.Done;
+import turtlelab.node.state.v2.auth.V2AuthResult.OfRole;
+import turtlelab.node.state.v2.auth.V2AuthResult.OfUser;
+import turtlelab.node.state.v2.auth.V2AuthResult.Reason;
+import turtlelab.node.state.v2.auth.V2AuthResult.Refused;
 
 class V2AuthStoreTest {
     private final FakeStore fakeStore = new FakeStore();
@@ -62,7 +62,8 @@ class V2AuthStoreTest {
     @Test
     void aUserWithoutPasswordIsRefusedAndOneThatExistsToo() {
         assertThat(apply(new CreateUser("ann", null, null)))
-                .isEqualTo(refused(Reason.INVALID, "Cannot create user ann with an empty password"));
+                .isEqualTo(
+                        refused(Reason.INVALID, "Cannot create user ann with an empty password"));
         apply(new PutUser("ann", "#"));
         assertThat(apply(new CreateUser("ann", "#", null)))
                 .isEqualTo(refused(Reason.CONFLICT, "User ann already exists."));
@@ -96,7 +97,9 @@ class V2AuthStoreTest {
         apply(new Enable());
         assertThat(apply(new DeleteUser("root")))
                 .isEqualTo(
-                        refused(Reason.FORBIDDEN, "Cannot delete root user while auth is enabled."));
+                        refused(
+                                Reason.FORBIDDEN,
+                                "Cannot delete root user while auth is enabled."));
         apply(new Disable());
         assertThat(apply(new DeleteUser("root"))).isEqualTo(new Done());
         assertThat(apply(new DeleteUser("root")))

@@ -13,11 +13,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.node.state.v2.V2Command;
 import turtlelab.node.state.v2.V2Command.Condition;
 import turtlelab.node.state.v2.V2Command.Content;
-import turtlelab.node.state.v2.V2WatchFilter;
-import turtlelab.node.state.v2.V2WatchResult;
 import turtlelab.node.state.v2.V2Path;
 import turtlelab.node.state.v2.V2Result;
-import turtlelab.node.state.v2.history.V2History;
+import turtlelab.node.state.v2.V2WatchFilter;
+import turtlelab.node.state.v2.V2WatchResult;
 
 /**
  * Random commands on the tree, on a flat map of paths, and on a tree that is reloaded all the time.
@@ -49,9 +48,7 @@ class V2TreeModelTest {
         }
     }
 
-    /**
- * Every event that a recursive watcher of the root receives.
- */
+    /** Every event that a recursive watcher of the root receives. */
     private static List<V2WatchResult> events(V2Tree tree) {
         var interest = new V2WatchFilter("/", true);
         var told = new ArrayList<V2WatchResult>();
@@ -110,9 +107,7 @@ class V2TreeModelTest {
         return entries;
     }
 
-    /**
- * A naive reference model on a map of paths.
- */
+    /** A naive reference model on a map of paths. */
     private static final class Model {
         final TreeMap<String, String> entries = new TreeMap<>();
 

@@ -114,9 +114,7 @@ class V2TreeTest {
         refused(new Update("/none", Content.file("2")), V2Code.KEY_NOT_FOUND, "/none");
     }
 
-    /**
- * An etcd quirk: the response has the new index, but the directory keeps its old one.
- */
+    /** An etcd quirk: the response has the new index, but the directory keeps its old one. */
     @Test
     void anUpdateOfADirectoryChangesItsExpirationOnly() {
         changed(new Set("/d", Content.directory()));

@@ -1,7 +1,0 @@
-/**
- * The actions that users can run on a lab from the live view.
- */
-@NullMarked
-package turtlelab.classroom.hand;
-
-import org.jspecify.annotations.NullMarked;

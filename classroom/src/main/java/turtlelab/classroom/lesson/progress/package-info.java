@@ -1,5 +1,0 @@
-/** How far a learner has come, and the file that remembers it. */
-@NullMarked
-package turtlelab.classroom.lesson.progress;
-
-import org.jspecify.annotations.NullMarked;

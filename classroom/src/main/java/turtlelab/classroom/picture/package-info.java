@@ -1,7 +1,0 @@
-/**
- * The state that events add up to, and its descriptions. No clock, network or randomness.
- */
-@NullMarked
-package turtlelab.classroom.picture;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The teacher's list of seats: who is where, who is stuck, and what is kept of it. */
-@NullMarked
-package turtlelab.classroom.room.roll;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * Architecture tests.
- */
-@NullMarked
-package turtlelab.classroom.house;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,188 @@
+package turtlelab.common.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
+import turtlelab.common.base.IoErrors;
+import turtlelab.common.base.Json;
+import turtlelab.common.base.SimpleHttp;
+
+/**
+ * A client for a cluster's v3 JSON gateway. Reads try each client URL in turn; a change fails over
+ * only if it cannot have been applied. A learner does not serve clients and is skipped.
+ */
+public final class GatewayCluster {
+    private final List<String> clientUrls;
+    private final Duration timeout;
+    private final ClientCredentials credentials;
+
+    /**
+     * Creates a client without credentials.
+     *
+     * @param timeout for each request
+     */
+    public GatewayCluster(List<String> clientUrls, Duration timeout) {
+        this(clientUrls, timeout, ClientCredentials.NONE);
+    }
+
+    /** Creates a client with certificates or a token. */
+    public GatewayCluster(
+            List<String> clientUrls, Duration timeout, ClientCredentials credentials) {
+        this.credentials = credentials;
+        this.clientUrls = List.copyOf(clientUrls);
+        this.timeout = timeout;
+    }
+
+    public List<String> clientUrls() {
+        return clientUrls;
+    }
+
+    /** The result of a change: the affected member, and all members afterwards. */
+    public record Changed(RemoteMember member, List<RemoteMember> members) {}
+
+    /** The status that a member reports. */
+    public record Status(long cluster, long member, long leader, long term, boolean learner) {}
+
+    /** The member list from the first URL that responds. */
+    public List<RemoteMember> members() throws IOException, GatewayException {
+        return members(send("/v3/cluster/member/list", Map.of(), true));
+    }
+
+    public Changed add(List<String> peerUrls, boolean learner)
+            throws IOException, GatewayException {
+        var body = new LinkedHashMap<String, Object>();
+        body.put("peerURLs", peerUrls);
+        body.put("isLearner", learner);
+        var response = send("/v3/cluster/member/add", body, false);
+        return new Changed(member(response.path("member")), members(response));
+    }
+
+    public List<RemoteMember> remove(long id) throws IOException, GatewayException {
+        return members(change("remove", Map.of("ID", Long.toUnsignedString(id))));
+    }
+
+    public List<RemoteMember> update(long id, List<String> peerUrls)
+            throws IOException, GatewayException {
+        return members(
+                change("update", Map.of("ID", Long.toUnsignedString(id), "peerURLs", peerUrls)));
+    }
+
+    public List<RemoteMember> promote(long id) throws IOException, GatewayException {
+        return members(change("promote", Map.of("ID", Long.toUnsignedString(id))));
+    }
+
+    private JsonNode change(String operation, Map<String, ?> body)
+            throws IOException, GatewayException {
+        return send("/v3/cluster/member/" + operation, body, false);
+    }
+
+    /** The status of the first member that responds. */
+    public Status status() throws IOException, GatewayException {
+        var response = send("/v3/maintenance/status", Map.of(), true);
+        return new Status(
+                id(response.path("header").path("cluster_id")),
+                id(response.path("header").path("member_id")),
+                id(response.path("leader")),
+                response.path("raftTerm").asLong(),
+                response.path("isLearner").asBoolean());
+    }
+
+    /**
+     * The peer connectivity that the first URL's member reports, if any, in the gauge {@code
+     * etcd_network_active_peers}.
+     */
+    public Map<Long, Boolean> activePeers() {
+        try {
+            var reply =
+                    MemberHttp.send(
+                            SimpleHttp.Request.get(clientUrls.getFirst() + "/metrics"),
+                            timeout,
+                            credentials.tls());
+            return reply.status() == 200 ? ActivePeers.read(reply.body()) : Map.of();
+        } catch (IOException _) {
+            return Map.of();
+        }
+    }
+
+    /** Calls any other gateway path; the request must be safe to repeat. */
+    public JsonNode call(String path, Map<String, ?> body) throws IOException, GatewayException {
+        return send(path, body, true);
+    }
+
+    private JsonNode send(String path, Map<String, ?> body, boolean repeatable)
+            throws IOException, GatewayException {
+        var failures = new ArrayList<String>();
+        var learner = Optional.<GatewayException>empty();
+        @Nullable IOException last = null;
+        for (var url : clientUrls) {
+            try {
+                return read(
+                        MemberHttp.send(
+                                SimpleHttp.Request.postJson(url + path, Json.write(body))
+                                        .withToken(credentials.token())
+                                        .repeatable(repeatable),
+                                timeout,
+                                credentials.tls()));
+            } catch (IOException e) {
+                failures.add(url + ": " + IoErrors.describe(e));
+                last = e;
+                if (!repeatable && mayHaveBeenDone(e)) {
+                    break;
+                }
+            } catch (GatewayException e) {
+                if (!e.isFromLearner()) {
+                    throw e;
+                }
+                learner = Optional.of(e);
+            }
+        }
+        if (learner.isPresent() && failures.isEmpty()) {
+            throw learner.get();
+        }
+        throw new IOException(String.join("; ", failures), last);
+    }
+
+    private static boolean mayHaveBeenDone(IOException failure) {
+        return !(failure instanceof ConnectException
+                || failure instanceof MemberHttp.TlsRequiredException);
+    }
+
+    private static JsonNode read(SimpleHttp.Reply reply) throws GatewayException {
+        var response = Json.read(reply.body());
+        if (reply.status() != 200) {
+            var text = response.path("message").asText(response.path("error").asText(reply.body()));
+            throw new GatewayException(text.isBlank() ? "status " + reply.status() : text.strip());
+        }
+        return response;
+    }
+
+    private static List<RemoteMember> members(JsonNode response) {
+        return StreamSupport.stream(response.path("members").spliterator(), false)
+                .map(GatewayCluster::member)
+                .toList();
+    }
+
+    private static RemoteMember member(JsonNode json) {
+        return new RemoteMember(
+                id(json.path("ID")),
+                json.path("name").asText(),
+                Json.texts(json.path("peerURLs")),
+                Json.texts(json.path("clientURLs")),
+                json.path("isLearner").asBoolean());
+    }
+
+    private static long id(JsonNode number) {
+        return Optional.of(number.asText())
+                .filter(text -> text.matches("\\d{1,20}"))
+                .map(Long::parseUnsignedLong)
+                .orElse(0L);
+    }
+}

@@ -1,0 +1,37 @@
+package turtlelab.common.client;
+
+/** Thrown when the cluster's gateway returns an error; the message is the server's. */
+public final class GatewayException extends Exception {
+    private static final long serialVersionUID = 1;
+
+    public GatewayException(String message) {
+        super(message);
+    }
+
+    /** Whether a learner rejected a request that only voters serve. */
+    boolean isFromLearner() {
+        return String.valueOf(getMessage()).contains("not supported for learner");
+    }
+
+    /** Whether the named member does not exist. */
+    public boolean isMemberNotFound() {
+        return String.valueOf(getMessage()).contains("member not found");
+    }
+
+    /** Whether the request may still take effect. */
+    public boolean isIndeterminate() {
+        var text = String.valueOf(getMessage());
+        return text.contains("timed out") || text.contains("leader changed");
+    }
+
+    /** Whether a later retry may succeed. */
+    public boolean isRetryable() {
+        var text = String.valueOf(getMessage());
+        return text.contains("in sync with leader")
+                || text.contains("unhealthy cluster")
+                || text.contains("no leader")
+                || text.contains("too many requests")
+                || text.contains("another membership change")
+                || isIndeterminate();
+    }
+}

@@ -1,0 +1,79 @@
+package turtlelab.common.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.StreamSupport;
+import turtlelab.common.base.Json;
+import turtlelab.common.base.SimpleHttp;
+import turtlelab.common.tls.Tls;
+
+/** A client for the HTTP endpoints of a member's peer port: liveness and the member list. */
+public record PeerPortClient(String url, Duration timeout, Tls tls) {
+    /** Creates a client without TLS. */
+    public PeerPortClient(String url, Duration timeout) {
+        this(url, timeout, Tls.NONE);
+    }
+
+    /** This member's view of the membership; empty if the request fails. */
+    public Optional<List<RemoteMember>> members() {
+        try {
+            return Optional.of(fetchMembers());
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** This member's view of the membership; throws if the request fails. */
+    public List<RemoteMember> fetchMembers() throws IOException {
+        var reply = MemberHttp.send(SimpleHttp.Request.get(url + "/members"), timeout, tls);
+        if (reply.status() != 200) {
+            throw new IOException("status " + reply.status());
+        }
+        return read(Json.read(reply.body()), "id");
+    }
+
+    /** The published client URLs that this member knows of. */
+    public List<String> clientUrls() {
+        return members().stream()
+                .flatMap(List::stream)
+                .flatMap(member -> member.clientUrls().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** The cluster ID, which is available before there is a leader. */
+    public String clusterId() throws IOException {
+        var reply = MemberHttp.send(SimpleHttp.Request.get(url + "/members"), timeout, tls);
+        if (reply.clusterId().isEmpty()) {
+            throw new IOException("status " + reply.status() + " and no cluster ID");
+        }
+        return reply.clusterId();
+    }
+
+    /** Throws if the peer port does not respond successfully. */
+    public void probe() throws IOException {
+        var reply = MemberHttp.send(SimpleHttp.Request.get(url + "/raft/probing"), timeout, tls);
+        if (reply.status() != 200) {
+            throw new IOException("status " + reply.status());
+        }
+    }
+
+    /** Reads a member list; the gateway's differs only in the name of the ID field. */
+    public static List<RemoteMember> read(JsonNode members, String idField) {
+        return StreamSupport.stream(members.spliterator(), false)
+                .map(it -> member(it, idField))
+                .toList();
+    }
+
+    private static RemoteMember member(JsonNode json, String idField) {
+        return new RemoteMember(
+                Long.parseUnsignedLong(json.path(idField).asText("0")),
+                json.path("name").asText(),
+                Json.texts(json.path("peerURLs")),
+                Json.texts(json.path("clientURLs")),
+                json.path("isLearner").asBoolean());
+    }
+}

@@ -1,0 +1,42 @@
+package turtlelab.common.client;
+
+import java.util.List;
+
+/**
+ * A member as the cluster lists it.
+ *
+ * @param name empty until it has run once
+ * @param clientUrls as it published them; empty until it has run once
+ */
+public record RemoteMember(
+        long id, String name, List<String> peerUrls, List<String> clientUrls, boolean learner) {
+    public RemoteMember {
+        peerUrls = peerUrls.stream().sorted().toList();
+        clientUrls = List.copyOf(clientUrls);
+    }
+
+    /** The ID as etcd prints it, without leading zeros. */
+    public String hex() {
+        return Long.toHexString(id);
+    }
+
+    public boolean started() {
+        return !name.isEmpty() || !clientUrls.isEmpty();
+    }
+
+    /** Whether it is the entry for a node at these URLs that has yet to start. */
+    public boolean isUnstartedAt(List<String> urls) {
+        return !started() && peerUrls.equals(urls);
+    }
+
+    /** A name for messages: the member's name, or else its ID and peer URLs. */
+    public String displayName() {
+        return name.isEmpty() ? hex() + " at " + String.join(",", peerUrls) : name;
+    }
+
+    /** Formats {@code name=url,name=url}, using the fallback if the member has no name. */
+    public String entry(String fallbackName) {
+        var displayName = name.isEmpty() ? fallbackName : name;
+        return String.join(",", peerUrls.stream().map(url -> displayName + "=" + url).toList());
+    }
+}

@@ -1,0 +1,76 @@
+package turtlelab.common.membership.join;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Optional;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.IoErrors;
+import turtlelab.common.client.GatewayCluster;
+import turtlelab.common.client.GatewayException;
+import turtlelab.common.client.PeerPortClient;
+import turtlelab.common.client.RemoteMember;
+
+/** A loop that promotes a learner as soon as the leader considers it caught up. */
+public final class LearnerPromotion {
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
+
+    private final GatewayCluster cluster;
+    private final Clock clock;
+
+    public LearnerPromotion(GatewayCluster cluster, Clock clock) {
+        this.cluster = cluster;
+        this.clock = clock;
+    }
+
+    /**
+     * Creates one for a node that has just joined, from its initial cluster.
+     *
+     * @param probe the timeout of each request
+     */
+    public static LearnerPromotion of(JoinResult.Join joined, Duration probe, Clock clock) {
+        var urls =
+                Arrays.stream(joined.initialCluster().split(",", -1))
+                        .map(entry -> entry.substring(entry.indexOf('=') + 1))
+                        .flatMap(peer -> new PeerPortClient(peer, probe).clientUrls().stream())
+                        .distinct()
+                        .toList();
+        return new LearnerPromotion(new GatewayCluster(urls, probe), clock);
+    }
+
+    /** Waits until the member is a voter; returns the reason on timeout. */
+    public Optional<String> await(long id, Duration timeout) throws InterruptedException {
+        var begin = clock.nanos();
+        while (true) {
+            var why = attempt(id);
+            if (why.isEmpty() || clock.since(begin).compareTo(timeout) >= 0) {
+                return why;
+            }
+            clock.pause(RETRY_INTERVAL);
+        }
+    }
+
+    private Optional<String> attempt(long id) {
+        try {
+            var member = cluster.members().stream().filter(it -> it.id() == id).findFirst();
+            if (member.isEmpty()) {
+                return Optional.of("%x is not a member".formatted(id));
+            }
+            if (!member.get().started()) {
+                return Optional.of(member.get().displayName() + " has not started");
+            }
+            return member.filter(RemoteMember::learner).isPresent()
+                    ? promote(id)
+                    : Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(IoErrors.describe(e));
+        } catch (GatewayException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Optional<String> promote(long id) throws IOException, GatewayException {
+        cluster.promote(id);
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,155 @@
+package turtlelab.common.membership.join;
+
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import turtlelab.common.base.IoErrors;
+import turtlelab.common.base.SimpleHttp;
+import turtlelab.common.base.UrlAuthority;
+import turtlelab.common.client.GatewayCluster;
+import turtlelab.common.client.GatewayException;
+import turtlelab.common.client.PeerPortClient;
+import turtlelab.common.membership.join.MemberSource.Listed;
+
+/**
+ * A scanner that finds the live members from a list. It fetches the published client URLs from each
+ * peer port, since guessing the port would treat a member on another port as dead.
+ */
+final class MemberLocator {
+    private final JoinRequest.Limits limits;
+    private final JoinJournal journal;
+
+    MemberLocator(JoinRequest.Limits limits, JoinJournal journal) {
+        this.limits = limits;
+        this.journal = journal;
+    }
+
+    /**
+     * The result of a scan.
+     *
+     * @param active client URLs of members that know a leader
+     * @param leaderless whether a member responds without a leader, or does not serve clients yet
+     * @param timedOut whether a member listens but did not respond in time
+     * @param hasRun whether members have published client URLs, which requires a leader
+     * @param clusters the IDs of all clusters that responded
+     */
+    record Scan(
+            List<String> active,
+            boolean leaderless,
+            boolean timedOut,
+            boolean hasRun,
+            Set<Long> clusters) {}
+
+    /**
+     * The URLs that timed out, the peer URLs that responded, and the client URLs that those
+     * returned.
+     */
+    private record Responses(Set<String> silent, Set<String> members, Set<String> published) {}
+
+    Scan scan(List<Listed> listed) throws InterruptedException {
+        var responses =
+                new Responses(
+                        ConcurrentHashMap.newKeySet(),
+                        ConcurrentHashMap.newKeySet(),
+                        ConcurrentHashMap.newKeySet());
+        var urls = new LinkedHashSet<String>();
+        for (var found : inParallel(listed, member -> clientUrls(member, responses))) {
+            urls.addAll(found);
+        }
+        var active = new ArrayList<String>();
+        var clusters = new TreeSet<Long>();
+        boolean leaderless = false;
+        var candidates = List.copyOf(urls);
+        var statuses = inParallel(candidates, url -> query(url, responses.silent));
+        for (int i = 0; i < candidates.size(); i++) {
+            var status = statuses.get(i);
+            if (status.isEmpty()) {
+                continue;
+            }
+            clusters.add(status.get().cluster());
+            if (status.get().leader() == 0) {
+                leaderless = true;
+            } else if (!status.get().learner()) { // a learner does not serve the member list
+                active.add(candidates.get(i));
+            }
+        }
+        boolean timedOut = !responses.silent.isEmpty();
+        boolean starting = clusters.isEmpty() && !timedOut && !responses.members.isEmpty();
+        return new Scan(
+                active, leaderless || starting, timedOut, !responses.published.isEmpty(), clusters);
+    }
+
+    /** The published client URLs, or the default client port if none are known. */
+    private Set<String> clientUrls(Listed listed, Responses responses) {
+        var urls = new LinkedHashSet<>(listed.clientUrls());
+        for (var peer : listed.peerUrls()) {
+            try {
+                var members = new PeerPortClient(peer, limits.probeTimeout()).fetchMembers();
+                members.forEach(member -> urls.addAll(member.clientUrls()));
+                members.forEach(member -> responses.published.addAll(member.clientUrls()));
+                responses.members.add(peer);
+            } catch (SimpleHttp.ReadTimeoutException _) {
+                journal.note("%s listens and does not answer".formatted(peer));
+                responses.silent.add(peer);
+            } catch (IOException e) {
+                journal.note("%s: %s".formatted(peer, IoErrors.describe(e)));
+            }
+        }
+        if (urls.isEmpty()) {
+            listed.peerUrls().forEach(peer -> urls.add(atClientPort(peer)));
+        }
+        return urls;
+    }
+
+    /** Uses plain HTTP: members with peer TLS may still serve clients without it. */
+    private String atClientPort(String peerUrl) {
+        return "http://%s:%d"
+                .formatted(UrlAuthority.of(URI.create(peerUrl)).host(), limits.clientPort());
+    }
+
+    private Optional<GatewayCluster.Status> query(String url, Set<String> silent) {
+        try {
+            var status = new GatewayCluster(List.of(url), limits.probeTimeout()).status();
+            journal.note(
+                    "probe %s: member %x of cluster %x, leader %x"
+                            .formatted(url, status.member(), status.cluster(), status.leader()));
+            return Optional.of(status);
+        } catch (IOException e) {
+            journal.note("probe %s: %s".formatted(url, IoErrors.describe(e)));
+            if (e.getCause() instanceof SimpleHttp.ReadTimeoutException) {
+                silent.add(url);
+            }
+        } catch (GatewayException e) {
+            journal.note("probe %s: %s".formatted(url, e.getMessage()));
+        }
+        return Optional.empty();
+    }
+
+    private interface Call<T, R> {
+        R query(T item);
+    }
+
+    private static <T, R> List<R> inParallel(List<T> items, Call<T, R> call)
+            throws InterruptedException {
+        var tasks = new ArrayList<Future<R>>();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            items.forEach(item -> tasks.add(threads.submit(() -> call.query(item))));
+            var results = new ArrayList<R>();
+            for (var task : tasks) {
+                results.add(task.get());
+            }
+            return results;
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e.getCause());
+        }
+    }
+}

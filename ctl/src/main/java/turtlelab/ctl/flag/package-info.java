@@ -1,7 +1,0 @@
-/**
- * Go-compatible command-line parsing: v2 and v3 flags, durations, {@code ETCDCTL_*}.
- */
-@NullMarked
-package turtlelab.ctl.flag;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * Signal handling and child processes.
- */
-@NullMarked
-package turtlelab.ctl.process;
-
-import org.jspecify.annotations.NullMarked;

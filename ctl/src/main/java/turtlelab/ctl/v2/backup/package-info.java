@@ -1,5 +1,0 @@
-/** {@code backup}: a copy of a data dir, without a cluster. */
-@NullMarked
-package turtlelab.ctl.v2.backup;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * The v2 member and health commands.
- */
-@NullMarked
-package turtlelab.ctl.v2.member;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * The v2 etcdctl's commands and command line. It uses plain HTTP and loads no gRPC.
- */
-@NullMarked
-package turtlelab.ctl.v2;
-
-import org.jspecify.annotations.NullMarked;

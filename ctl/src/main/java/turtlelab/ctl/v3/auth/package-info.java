@@ -1,5 +1,0 @@
-/** Certificates and logins of the v3 etcdctl, and its commands for users and roles. */
-@NullMarked
-package turtlelab.ctl.v3.auth;
-
-import org.jspecify.annotations.NullMarked;

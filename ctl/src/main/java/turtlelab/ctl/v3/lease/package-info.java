@@ -1,5 +1,0 @@
-/** The v3 commands that work with leases: {@code lease}, {@code lock}, {@code elect}. */
-@NullMarked
-package turtlelab.ctl.v3.lease;
-
-import org.jspecify.annotations.NullMarked;

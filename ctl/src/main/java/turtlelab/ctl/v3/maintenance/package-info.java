@@ -1,7 +1,0 @@
-/**
- * The maintenance commands: compaction, alarms, defragmentation, hashes, snapshots.
- */
-@NullMarked
-package turtlelab.ctl.v3.maintenance;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Plain HTTP and JSON, made to load quickly. */
-@NullMarked
-package turtlelab.ctl.wire;
-
-import org.jspecify.annotations.NullMarked;

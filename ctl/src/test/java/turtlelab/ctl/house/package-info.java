@@ -1,7 +1,0 @@
-/**
- * Architecture tests.
- */
-@NullMarked
-package turtlelab.ctl.house;
-
-import org.jspecify.annotations.NullMarked;

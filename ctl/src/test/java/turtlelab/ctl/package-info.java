@@ -1,4 +1,0 @@
-/**
- * Tests of the client against fakes and against the real etcdctl.
- */
-package turtlelab.ctl;

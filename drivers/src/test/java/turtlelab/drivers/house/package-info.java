@@ -1,7 +1,0 @@
-/**
- * The architecture rules of this module.
- */
-@NullMarked
-package turtlelab.drivers.house;
-
-import org.jspecify.annotations.NullMarked;

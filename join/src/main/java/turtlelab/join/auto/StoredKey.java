@@ -1,8 +1,0 @@
-package turtlelab.join.auto;
-
-/**
- * A v3 key with its current value.
- * @param created its create revision
- * @param modified its mod revision
- */
-public record StoredKey(String key, String value, long created, long modified) {}

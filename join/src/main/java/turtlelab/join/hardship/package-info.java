@@ -1,7 +1,0 @@
-/**
- * The lab's control protocol: a node's disk and clock faults, and the socket that carries them.
- */
-@NullMarked
-package turtlelab.join.hardship;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * The clock that a lab's nodes share, and the Raft status that they report to the lab.
- */
-@NullMarked
-package turtlelab.join.motion;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * Deterministic simulation of automatic clustering, with host crashes, leases and elections. A run depends only on its seed.
- */
-@NullMarked
-package turtlelab.join.auto.sim;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * Architecture tests of this module, and the support code that those of all modules share.
- */
-@NullMarked
-package turtlelab.join.house;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-package turtlelab.judge.verdict;
-
-import java.util.List;
-
-/**
- * An observed anomaly, described in one sentence.
- * @param lines the numbers of the history lines that show it
- */
-public record Counterexample(String description, List<Integer> lines) {}

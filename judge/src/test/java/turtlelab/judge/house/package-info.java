@@ -1,7 +1,0 @@
-/**
- * Architecture tests.
- */
-@NullMarked
-package turtlelab.judge.house;
-
-import org.jspecify.annotations.NullMarked;

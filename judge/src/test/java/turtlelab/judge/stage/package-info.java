@@ -1,7 +1,0 @@
-/**
- * Synthetic histories.
- */
-@NullMarked
-package turtlelab.judge.stage;
-
-import org.jspecify.annotations.NullMarked;

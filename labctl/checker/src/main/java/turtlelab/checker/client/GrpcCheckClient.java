@@ -1,0 +1,237 @@
+package turtlelab.checker.client;
+
+import io.etcd.jetcd.api.HashKVRequest;
+import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.LeaseGrantRequest;
+import io.etcd.jetcd.api.LeaseGrpc;
+import io.etcd.jetcd.api.LeaseKeepAliveRequest;
+import io.etcd.jetcd.api.LeaseRevokeRequest;
+import io.etcd.jetcd.api.MaintenanceGrpc;
+import io.etcd.jetcd.api.ResponseHeader;
+import io.etcd.jetcd.api.StatusRequest;
+import io.etcd.jetcd.api.WatchGrpc;
+import io.etcd.jetcd.api.lock.LockGrpc;
+import io.etcd.jetcd.api.lock.LockRequest;
+import io.grpc.CallOptions;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.TlsChannelCredentials;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.ClientCalls;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import turtlelab.checker.history.ObservedChange;
+import turtlelab.checker.history.OpReply;
+import turtlelab.checker.history.OpRequest;
+import turtlelab.common.tls.Tls;
+
+/** A client of one member over etcd's v3 gRPC API. */
+public final class GrpcCheckClient implements CheckClient {
+
+    private static final Duration WATCH_DURATION = Duration.ofSeconds(3);
+    private static final Duration HASH_TIMEOUT = Duration.ofSeconds(20);
+
+    /** Strong references: the JDK loses the level of an unreferenced logger. */
+    private static final List<Logger> LIBRARY_LOGGERS =
+            List.of(Logger.getLogger("io.grpc"), Logger.getLogger("io.netty"));
+
+    static {
+        LIBRARY_LOGGERS.forEach(it -> it.setLevel(Level.SEVERE));
+    }
+
+    private final String name;
+    private final ManagedChannel channel;
+    private final PrefixCodec prefix;
+    private final Duration timeout;
+
+    /**
+     * Connects on first use.
+     *
+     * @param prefix the prefix of all keys; ends in a slash
+     * @param timeout the time after which a request's outcome is unknown
+     */
+    public GrpcCheckClient(String name, URI url, Tls tls, String prefix, Duration timeout) {
+        this.name = name;
+        this.prefix = new PrefixCodec(prefix);
+        this.timeout = timeout;
+        var credentials =
+                Tls.isHttps(url.toString())
+                        ? TlsChannelCredentials.newBuilder()
+                                .keyManager(tls.keyManagers())
+                                .trustManager(tls.trustManager())
+                                .build()
+                        : InsecureChannelCredentials.create();
+        channel =
+                NettyChannelBuilder.forAddress(
+                                new InetSocketAddress(url.getHost(), url.getPort()), credentials)
+                        .directExecutor()
+                        .disableRetry()
+                        .build();
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public OpReply send(OpRequest request) {
+        try {
+            return execute(request);
+        } catch (StatusRuntimeException e) {
+            var code = e.getStatus().getCode();
+            if (e.getCause() instanceof ConnectException) {
+                channel.resetConnectBackoff(); // reconnect as soon as the member is back
+                return OpReply.error(OpReply.Outcome.FAILED, "no connection");
+            }
+            var why =
+                    code == Status.Code.DEADLINE_EXCEEDED
+                            ? "timed out"
+                            : String.valueOf(e.getStatus().getDescription());
+            // Even "database space exceeded" may be returned for a write that was applied.
+            return OpReply.error(
+                    code == Status.Code.NOT_FOUND
+                            ? OpReply.Outcome.FAILED
+                            : OpReply.Outcome.UNKNOWN,
+                    why);
+        }
+    }
+
+    private OpReply execute(OpRequest request) {
+        long lease = request.lease();
+        return switch (request.verb()) {
+            case GET -> read(request, false);
+            case SERIALIZABLE -> read(request, true);
+            case PUT ->
+                    at(
+                            call(
+                                            KVGrpc.getPutMethod(),
+                                            prefix.put(request.writes().getFirst(), lease))
+                                    .getHeader(),
+                            true);
+            case DELETE -> {
+                var done =
+                        call(
+                                KVGrpc.getDeleteRangeMethod(),
+                                prefix.delete(request.writes().getFirst().key()));
+                yield at(done.getHeader(), done.getDeleted() > 0);
+            }
+            case TXN -> txn(request);
+            case GRANT -> {
+                var grant = LeaseGrantRequest.newBuilder().setID(lease).setTTL(request.ttl());
+                yield OpReply.ofLease(
+                        call(LeaseGrpc.getLeaseGrantMethod(), grant.build()).getTTL());
+            }
+            case KEEPALIVE -> {
+                var once = LeaseKeepAliveRequest.newBuilder().setID(lease).build();
+                yield OpReply.ofLease(call(LeaseGrpc.getLeaseKeepAliveMethod(), once).getTTL());
+            }
+            case REVOKE -> {
+                var revoke = LeaseRevokeRequest.newBuilder().setID(lease).build();
+                yield at(call(LeaseGrpc.getLeaseRevokeMethod(), revoke).getHeader(), false);
+            }
+            case LOCK -> {
+                var lock =
+                        LockRequest.newBuilder()
+                                .setName(prefix.key(OpRequest.LOCK.replace("/", "")))
+                                .setLease(lease);
+                yield at(call(LockGrpc.getLockMethod(), lock.build()).getHeader(), false);
+            }
+        };
+    }
+
+    private OpReply read(OpRequest request, boolean serializable) {
+        var found =
+                call(
+                        KVGrpc.getRangeMethod(),
+                        prefix.range(request.reads().getFirst(), serializable));
+        return OpReply.at(found.getHeader().getRevision(), false, prefix.pairs(found));
+    }
+
+    private OpReply txn(OpRequest request) {
+        var done = call(KVGrpc.getTxnMethod(), prefix.txn(request));
+        var seen =
+                done.getResponsesList().stream()
+                        .flatMap(it -> prefix.pairs(it.getResponseRange()).stream());
+        return OpReply.at(done.getHeader().getRevision(), done.getSucceeded(), seen.toList());
+    }
+
+    private static OpReply at(ResponseHeader header, boolean wrote) {
+        return OpReply.at(header.getRevision(), wrote, List.of());
+    }
+
+    @Override
+    public void watch(long revision, Consumer<List<ObservedChange>> listener) {
+        try {
+            var messages =
+                    ClientCalls.blockingServerStreamingCall(
+                            channel,
+                            WatchGrpc.getWatchMethod(),
+                            within(WATCH_DURATION),
+                            prefix.watch(revision));
+            while (messages.hasNext()) {
+                var events = messages.next().getEventsList();
+                if (!events.isEmpty()) {
+                    listener.accept(events.stream().map(prefix::change).toList());
+                }
+            }
+        } catch (StatusRuntimeException _) { // the normal end of a watch
+            channel.resetConnectBackoff();
+        }
+    }
+
+    @Override
+    public OptionalLong leaderTerm() {
+        try {
+            var status =
+                    call(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
+            return status.getLeader() == status.getHeader().getMemberId()
+                    ? OptionalLong.of(status.getRaftTerm())
+                    : OptionalLong.empty();
+        } catch (StatusRuntimeException _) {
+            return OptionalLong.empty();
+        }
+    }
+
+    @Override
+    public Optional<KvHash> hash(long revision) {
+        try {
+            var request = HashKVRequest.newBuilder().setRevision(revision).build();
+            var sum =
+                    ClientCalls.blockingUnaryCall(
+                            channel,
+                            MaintenanceGrpc.getHashKVMethod(),
+                            within(HASH_TIMEOUT),
+                            request);
+            return Optional.of(
+                    new KvHash(sum.getCompactRevision(), Integer.toUnsignedLong(sum.getHash())));
+        } catch (StatusRuntimeException _) {
+            return Optional.empty();
+        }
+    }
+
+    private <Q, A> A call(MethodDescriptor<Q, A> method, Q request) {
+        return ClientCalls.blockingUnaryCall(channel, method, within(timeout), request);
+    }
+
+    private static CallOptions within(Duration limit) {
+        return CallOptions.DEFAULT.withDeadlineAfter(limit.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    @Override
+    public void close() {
+        channel.shutdownNow();
+    }
+}

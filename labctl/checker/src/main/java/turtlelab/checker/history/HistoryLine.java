@@ -1,0 +1,98 @@
+package turtlelab.checker.history;
+
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import java.util.List;
+
+/** One line of a history. Times are nanoseconds since the start, from a single clock. */
+@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "is")
+@JsonSubTypes({
+    @JsonSubTypes.Type(name = "begin", value = HistoryLine.Begin.class),
+    @JsonSubTypes.Type(name = "op", value = HistoryLine.Operation.class),
+    @JsonSubTypes.Type(name = "events", value = HistoryLine.Events.class),
+    @JsonSubTypes.Type(name = "resumed", value = HistoryLine.Resumed.class),
+    @JsonSubTypes.Type(name = "leader", value = HistoryLine.Leader.class),
+    @JsonSubTypes.Type(name = "struck", value = HistoryLine.Injected.class),
+    @JsonSubTypes.Type(name = "healed", value = HistoryLine.Healed.class),
+    @JsonSubTypes.Type(name = "hash", value = HistoryLine.Hash.class),
+    @JsonSubTypes.Type(name = "end", value = HistoryLine.End.class)
+})
+public sealed interface HistoryLine {
+
+    /** When the event started or was observed. */
+    long at();
+
+    /**
+     * The first line.
+     *
+     * @param recovery how soon after healing the cluster must accept writes again
+     */
+    record Begin(int format, String title, List<String> members, long recovery)
+            implements HistoryLine {
+        public static final int FORMAT = 1;
+
+        @Override
+        public long at() {
+            return 0;
+        }
+    }
+
+    /** A request, sent once. */
+    record Operation(
+            int client, String member, long at, long until, OpRequest request, OpReply reply)
+            implements HistoryLine {
+        @Override
+        public String toString() {
+            return "client %d at %s: %s: %s".formatted(client, member, request, reply);
+        }
+    }
+
+    /** One message of a member's watch. */
+    record Events(String member, long at, List<ObservedChange> changes) implements HistoryLine {
+        @Override
+        public String toString() {
+            return "the watch at %s: %s"
+                    .formatted(
+                            member,
+                            changes.size() <= 3
+                                    ? changes
+                                    : "revisions %d to %d"
+                                            .formatted(
+                                                    changes.getFirst().revision(),
+                                                    changes.getLast().revision()));
+        }
+    }
+
+    /** A new watch resumed where the previous one stopped. */
+    record Resumed(String member, long at, long revision) implements HistoryLine {}
+
+    /** A member reports that it is the leader. */
+    record Leader(String member, long at, long term) implements HistoryLine {}
+
+    /** A fault was injected. */
+    record Injected(int fault, long at, String words) implements HistoryLine {}
+
+    /** A fault was healed. */
+    record Healed(int fault, long at) implements HistoryLine {
+        @Override
+        public String toString() {
+            return "fault %d is healed".formatted(fault);
+        }
+    }
+
+    /** A member's KV hash of the history between two revisions. */
+    record Hash(String member, long at, long compacted, long revision, long hash)
+            implements HistoryLine {
+        @Override
+        public String toString() {
+            return "%s: hash %d at revision %d".formatted(member, hash, revision);
+        }
+    }
+
+    /**
+     * The last line.
+     *
+     * @param mishap why the fault script was aborted; empty if it was not
+     */
+    record End(long at, String mishap) implements HistoryLine {}
+}

@@ -1,0 +1,136 @@
+package turtlelab.checker.report;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
+import turtlelab.checker.result.CheckVerdict;
+import turtlelab.checker.result.Counterexample;
+import turtlelab.checker.result.RunTimeline;
+import turtlelab.common.text.Printable;
+
+/** A report for a terminal, with the verdict at the end. */
+public final class TextReport {
+
+    private static final int MAX_WIDTH = 120;
+
+    private final CheckVerdict verdict;
+    private final int width;
+    private final List<String> lines = new ArrayList<>();
+
+    private TextReport(CheckVerdict verdict, int width) {
+        this.verdict = verdict;
+        this.width = Math.min(width, MAX_WIDTH);
+    }
+
+    /** Lines of at most {@code width} columns, free of control characters from the history. */
+    public static List<String> of(CheckVerdict verdict, int width) {
+        var report = new TextReport(verdict, width);
+        report.write();
+        return report.lines.stream().map(it -> Printable.line(it).stripTrailing()).toList();
+    }
+
+    private void write() {
+        addWrapped("", verdict.timeline().title());
+        addWrapped("", verdict.timeline().summary());
+        lines.add("");
+        draw(TimelineChart.of(verdict));
+        lines.add("");
+        int column =
+                verdict.results().stream()
+                                .mapToInt(it -> it.validity().toString().length())
+                                .max()
+                                .orElse(0)
+                        + 2;
+        verdict.results()
+                .forEach(
+                        it ->
+                                addWrapped(
+                                        padded(it.validity().toString(), column),
+                                        "%s (%s)"
+                                                .formatted(
+                                                        it.guarantee().description(),
+                                                        it.details())));
+        for (var result : verdict.results()) {
+            if (!result.violations().isEmpty()) {
+                lines.add("");
+                addWrapped("Violated: ", result.guarantee().description());
+                show("Observed: ", result.violations().getFirst());
+            }
+        }
+        for (var allowed : verdict.allowedAnomalies()) {
+            lines.add("");
+            show("Allowed:  ", allowed);
+        }
+        lines.add("");
+        addWrapped("", "Verdict: %s. %s".formatted(verdict.validity(), verdict.reason()));
+    }
+
+    private void show(String prefix, Counterexample example) {
+        addWrapped(prefix, example.description());
+        var cited = CitedLine.in(verdict, example);
+        cited.forEach(it -> addWrapped("  * ", it.toString()));
+        draw(TimelineChart.around(cited, verdict.timeline()));
+    }
+
+    private void draw(TimelineChart chart) {
+        int labels =
+                Math.min(
+                        width / 3,
+                        chart.lanes().stream().mapToInt(it -> it.label().length()).max().orElse(0));
+        int columns = width - labels - 1;
+        chart.lanes()
+                .forEach(
+                        it ->
+                                lines.add(
+                                        padded(it.label(), labels)
+                                                + " "
+                                                + strip(chart, it, columns)));
+        var end = RunTimeline.seconds(chart.to());
+        lines.add(
+                " ".repeat(labels + 1)
+                        + padded(RunTimeline.seconds(chart.from()), columns - end.length())
+                        + end);
+    }
+
+    private static String strip(TimelineChart chart, TimelineChart.Lane lane, int columns) {
+        var strip = ".".repeat(columns).toCharArray();
+        char symbol =
+                switch (lane.style()) {
+                    case WRITES -> '#';
+                    case LEADER -> '=';
+                    case FAULT -> 'x';
+                    case EXHIBIT -> '!';
+                };
+        for (var interval : lane.intervals()) {
+            int from =
+                    Math.min(
+                            columns - 1,
+                            (int) Math.round(chart.position(interval.from()) * columns));
+            Arrays.fill(
+                    strip,
+                    from,
+                    Math.max(from + 1, (int) Math.round(chart.position(interval.to()) * columns)),
+                    symbol);
+        }
+        return new String(strip);
+    }
+
+    private void addWrapped(String prefix, String text) {
+        int available = width - prefix.length();
+        var pieces =
+                Pattern.compile(
+                                "(?s)\\S.{0,%d}(?= |$)|\\S{1,%d}"
+                                        .formatted(available - 1, available))
+                        .matcher(text);
+        for (var start = prefix; pieces.find(); start = " ".repeat(prefix.length())) {
+            lines.add(start + pieces.group());
+        }
+    }
+
+    private static String padded(String text, int length) {
+        return text.length() > length
+                ? text.substring(0, length - 1) + "…"
+                : text + " ".repeat(length - text.length());
+    }
+}

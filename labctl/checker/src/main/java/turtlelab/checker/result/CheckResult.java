@@ -1,0 +1,12 @@
+package turtlelab.checker.result;
+
+import java.util.List;
+
+/**
+ * The result of checking one guarantee.
+ *
+ * @param details the basis of the result, as a phrase
+ * @param violations the first few violations
+ */
+public record CheckResult(
+        Guarantee guarantee, Validity validity, String details, List<Counterexample> violations) {}

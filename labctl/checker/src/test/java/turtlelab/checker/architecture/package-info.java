@@ -1,0 +1,5 @@
+/** Architecture tests. */
+@NullMarked
+package turtlelab.checker.architecture;
+
+import org.jspecify.annotations.NullMarked;

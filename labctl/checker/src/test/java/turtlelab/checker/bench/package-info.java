@@ -1,0 +1,5 @@
+/** Benchmarks of checking and recording; {@code .ci/costs} runs them. */
+@NullMarked
+package turtlelab.checker.bench;
+
+import org.jspecify.annotations.NullMarked;

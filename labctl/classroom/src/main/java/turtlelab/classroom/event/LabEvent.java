@@ -1,0 +1,203 @@
+package turtlelab.classroom.event;
+
+import com.fasterxml.jackson.annotation.JsonTypeName;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * An observation of a lab. Its JSON has the components, {@code type} (the record's name) and {@code
+ * at}; type and enum names are lower case, and absent values are omitted. Times are wall-clock
+ * milliseconds, and nodes are identified by name.
+ */
+public sealed interface LabEvent {
+    /** The nodes of the lab, in their order; one that is missing here is gone. */
+    @JsonTypeName("lab")
+    record Lab(String engine, String driver, List<String> nodes) implements LabEvent {}
+
+    /**
+     * A node's health. Unless it is {@code HEALTHY} or {@code UNHEALTHY}, its role, log and
+     * election timer are unknown.
+     */
+    @JsonTypeName("node")
+    record Node(String name, Health condition, String reason) implements LabEvent {}
+
+    /** The Raft role that a node reports. */
+    @JsonTypeName("role")
+    record Role(
+            String name, RaftRole role, long term, Optional<String> leader, Optional<String> vote)
+            implements LabEvent {}
+
+    /** A node's election timer, in milliseconds of lab time. */
+    @JsonTypeName("patience")
+    record Patience(String name, long left, long length) implements LabEvent {}
+
+    /**
+     * The tail of a node's log.
+     *
+     * @param last empty if the node reports only its commit index
+     * @param entries new or changed entries; they replace the log from the first of them on
+     */
+    @JsonTypeName("log")
+    record Log(String name, Optional<Long> last, long commit, long applied, List<Entry> entries)
+            implements LabEvent {}
+
+    /**
+     * A Raft message; published again under the same number when its delivery state changes.
+     *
+     * @param kind such as {@code heartbeat}, {@code append}, {@code vote}, {@code vote-granted}
+     * @param arrives the arrival time; empty if held or dropped
+     */
+    @JsonTypeName("message")
+    record Message(
+            long number,
+            String from,
+            String to,
+            String kind,
+            long term,
+            long index,
+            int entries,
+            long sent,
+            Optional<Long> arrives,
+            Delivery fate)
+            implements LabEvent {}
+
+    /** A link's traffic since the last report, except messages reported individually. */
+    @JsonTypeName("flow")
+    record Flow(String from, String to, Map<String, Long> kinds, long bytes) implements LabEvent {}
+
+    /** The membership, from the most up-to-date node. */
+    @JsonTypeName("members")
+    record Members(List<Member> members) implements LabEvent {}
+
+    /** All active faults. */
+    @JsonTypeName("faults")
+    record Faults(List<Fault> faults) implements LabEvent {}
+
+    /**
+     * A key has changed.
+     *
+     * @param value its beginning; empty when the key was deleted
+     */
+    @JsonTypeName("key")
+    record Key(long revision, String key, Optional<String> value, boolean leased)
+            implements LabEvent {}
+
+    /** The number of changed keys that are not reported individually. */
+    @JsonTypeName("unlisted")
+    record Unlisted(long keys) implements LabEvent {}
+
+    /**
+     * The speed of the lab clock.
+     *
+     * @param rate 1, 0.1, 0.01, or 0 in manual mode
+     * @param remark a note for the user, or why the rate cannot be changed
+     */
+    @JsonTypeName("clock")
+    record Clock(double rate, boolean changeable, String remark) implements LabEvent {}
+
+    /** One sentence on what happens now. */
+    @JsonTypeName("caption")
+    record Caption(String text) implements LabEvent {}
+
+    /** A timeline entry, optionally about one node. */
+    @JsonTypeName("moment")
+    record Moment(Topic topic, Optional<String> node, String text) implements LabEvent {}
+
+    /**
+     * The learner's progress; the name is empty when no lesson runs.
+     *
+     * @param step from 1
+     * @param text the step's Markdown
+     * @param unmet the first unmet condition; empty when the step is done
+     * @param hints the hints requested so far
+     * @param why the lesson's takeaway, once it is finished
+     * @param notice the teacher's message
+     */
+    @JsonTypeName("lesson")
+    record Lesson(
+            String name,
+            String title,
+            String goal,
+            int step,
+            int steps,
+            String text,
+            Optional<Prediction> prediction,
+            Optional<String> unmet,
+            List<String> hints,
+            Optional<String> why,
+            Optional<String> notice)
+            implements LabEvent {}
+
+    /**
+     * A question asked before the action.
+     *
+     * @param chosen the number of the learner's answer, from 1
+     * @param right revealed, like {@code because}, once the step is done
+     */
+    record Prediction(
+            String ask,
+            List<String> answers,
+            Optional<Integer> chosen,
+            Optional<Integer> right,
+            Optional<String> because) {}
+
+    /**
+     * An entry of a log.
+     *
+     * @param kind such as {@code put}, {@code members}, {@code empty}
+     * @param key empty where it has none
+     */
+    record Entry(long index, long term, String kind, String key) {}
+
+    /** A member of the cluster; one that never started goes by its node's name, or its ID. */
+    record Member(String id, String name, boolean learner, boolean started) {}
+
+    /** A fault, of nodes or of links. */
+    record Fault(
+            int id,
+            String kind,
+            String words,
+            List<String> nodes,
+            List<Link> links,
+            Optional<Long> ends) {}
+
+    /** One direction between two nodes. */
+    record Link(String from, String to) {}
+
+    /** A node's health, observed from outside. */
+    enum Health {
+        HEALTHY,
+        UNHEALTHY,
+        PAUSED,
+        STOPPED,
+        UNKNOWN
+    }
+
+    /** A role in Raft; {@code ASKING} is in a pre-vote. */
+    enum RaftRole {
+        FOLLOWER,
+        ASKING,
+        CANDIDATE,
+        LEADER,
+        LEARNER
+    }
+
+    /** The delivery state of a message. */
+    enum Delivery {
+        PASSED,
+        HELD,
+        LOST
+    }
+
+    /** The category of a timeline entry. */
+    enum Topic {
+        ELECTION,
+        NODE,
+        FAULT,
+        MEMBERS,
+        CLIENT,
+        CLOCK,
+        NOTE
+    }
+}

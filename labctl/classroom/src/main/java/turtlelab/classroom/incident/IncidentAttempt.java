@@ -1,0 +1,73 @@
+package turtlelab.classroom.incident;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * One learner's attempt at an incident.
+ *
+ * @param cast the values of the placeholders in the incident's texts
+ * @param blind whether the incident was chosen at random, which hides its name
+ * @param began wall-clock milliseconds
+ */
+public record IncidentAttempt(
+        String name, Map<String, String> cast, boolean blind, long began, List<Remark> remarks) {
+
+    /** An event, timed in milliseconds since the start. */
+    public record Remark(long at, Kind kind, String text) {}
+
+    /** What a remark is about. */
+    public enum Kind {
+        HINT,
+        /** The learner tried to finish before the repair was complete. */
+        TOO_EARLY,
+        /** The learner could not finish because writes were lost. */
+        LOSS,
+        /** The learner ran the solution. */
+        SOLUTION
+    }
+
+    public IncidentAttempt {
+        cast = Map.copyOf(cast);
+        remarks = List.copyOf(remarks);
+        if (IncidentCatalog.named(name).isEmpty()) {
+            throw new IllegalArgumentException("no incident is called " + name);
+        }
+    }
+
+    public Incident incident() {
+        return IncidentCatalog.named(name).orElseThrow();
+    }
+
+    /** Expands the placeholders in one of the incident's texts. */
+    public String expand(String text) {
+        var result = text;
+        for (var part : cast.entrySet()) {
+            result = result.replace("{" + part.getKey() + "}", part.getValue());
+        }
+        return result;
+    }
+
+    /** Returns a copy with a remark at this wall-clock time. */
+    public IncidentAttempt with(Kind kind, String text, long now) {
+        var more = Stream.concat(remarks.stream(), Stream.of(new Remark(now - began, kind, text)));
+        return new IncidentAttempt(name, cast, blind, began, more.toList());
+    }
+
+    public int count(Kind kind) {
+        return (int) remarks.stream().filter(it -> it.kind() == kind).count();
+    }
+
+    /** Returns a copy with the next hint, if one is left. */
+    public IncidentAttempt hinted(long now) {
+        var hints = incident().hints();
+        int given = count(Kind.HINT);
+        return given < hints.size() ? with(Kind.HINT, expand(hints.get(given)), now) : this;
+    }
+
+    /** The hints given so far. */
+    public List<String> hints() {
+        return remarks.stream().filter(it -> it.kind() == Kind.HINT).map(Remark::text).toList();
+    }
+}

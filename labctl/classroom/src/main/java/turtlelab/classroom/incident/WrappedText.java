@@ -1,0 +1,55 @@
+package turtlelab.classroom.incident;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** A builder of word-wrapped terminal lines. A command in backticks stays on one line. */
+public final class WrappedText {
+    private static final int MAX_WIDTH = 88;
+    private static final Pattern WORD = Pattern.compile("(?:`[^`]*`|\\S)+");
+
+    private final int width;
+    private final List<String> lines = new ArrayList<>();
+
+    public WrappedText(int width) {
+        this.width = Math.min(width, MAX_WIDTH);
+    }
+
+    /** Minutes and seconds. */
+    public static String clock(long millis) {
+        long seconds = Math.max(0, millis) / 1000;
+        return String.format(Locale.ROOT, "%d:%02d", seconds / 60, seconds % 60);
+    }
+
+    /** Adds a line without wrapping. */
+    public void line(String text) {
+        lines.add(text);
+    }
+
+    /** Adds an empty line and a heading. */
+    public void heading(String text) {
+        lines.addAll(List.of("", text));
+    }
+
+    /** Adds a paragraph with a prefix and a hanging indent of the same width. */
+    public void text(String prefix, String text) {
+        var line = new StringBuilder(prefix);
+        for (var word : WORD.matcher(text).results().map(it -> it.group()).toList()) {
+            boolean isFirst = line.length() == prefix.length();
+            if (!isFirst && line.length() + 1 + word.length() > width) {
+                lines.add(line.toString());
+                line = new StringBuilder(" ".repeat(prefix.length()));
+            } else if (!isFirst) {
+                line.append(' ');
+            }
+            line.append(word);
+        }
+        lines.add(line.toString());
+    }
+
+    public List<String> lines() {
+        return List.copyOf(lines);
+    }
+}

@@ -1,0 +1,106 @@
+package turtlelab.classroom.lesson;
+
+/**
+ * A learner's progress in the current lesson. Times are wall-clock milliseconds.
+ *
+ * @param lesson its name
+ * @param minutes the author's estimate for the lesson
+ * @param step from 1
+ * @param began when the lesson was started or reset
+ * @param lastMet when a step was last met, or else when the lesson began
+ * @param attempts checks in this lesson
+ * @param failedInARow failed checks since a step was last met
+ * @param hints hints requested in this lesson
+ */
+public record LessonProgress(
+        String lesson,
+        int minutes,
+        int step,
+        int steps,
+        long began,
+        long lastMet,
+        int attempts,
+        int failedInARow,
+        int hints,
+        StepState here) {
+    private static final long NOT_YET = Long.MAX_VALUE;
+
+    /**
+     * The state of the current step.
+     *
+     * @param chosen the number of the predicted answer; 0 if none
+     * @param told whether the step's result was printed, so that {@code next} need not print it
+     */
+    public record StepState(long began, boolean met, int hints, int chosen, boolean told) {}
+
+    /** Returns the progress before the first step's lab exists. */
+    public static LessonProgress begin(String lesson, int minutes, int steps, long now) {
+        return new LessonProgress(lesson, minutes, 1, steps, now, now, 0, 0, 0, fresh());
+    }
+
+    private static StepState fresh() {
+        return new StepState(NOT_YET, false, 0, 0, false);
+    }
+
+    /** Whether this step is met; it stays so, whatever becomes of the cluster. */
+    public boolean met() {
+        return here.met();
+    }
+
+    public boolean isFinished() {
+        return met() && step == steps;
+    }
+
+    /** After a check that the learner has asked for. */
+    public LessonProgress checked() {
+        int failed = met() ? 0 : failedInARow + 1;
+        return new LessonProgress(
+                lesson, minutes, step, steps, began, lastMet, attempts + 1, failed, hints, here);
+    }
+
+    public LessonProgress metAt(long now) {
+        var done = new StepState(here.began(), true, here.hints(), here.chosen(), false);
+        return met()
+                ? this
+                : new LessonProgress(
+                        lesson, minutes, step, steps, began, now, attempts, 0, hints, done);
+    }
+
+    public LessonProgress hinted() {
+        var more = new StepState(here.began(), met(), here.hints() + 1, here.chosen(), here.told());
+        return with(step, hints + 1, more);
+    }
+
+    public LessonProgress predicted(int answer) {
+        var updated = new StepState(here.began(), met(), here.hints(), answer, here.told());
+        return with(step, hints, updated);
+    }
+
+    public LessonProgress told() {
+        return with(
+                step, hints, new StepState(here.began(), met(), here.hints(), here.chosen(), true));
+    }
+
+    /** Whether the step's lab is ready, so that observations count. */
+    public boolean hasBegun() {
+        return here.began() != NOT_YET;
+    }
+
+    public boolean isAtTheStepOf(LessonProgress other) {
+        return began == other.began && step == other.step;
+    }
+
+    public LessonProgress begunAt(long now) {
+        return with(step, hints, new StepState(now, false, here.hints(), here.chosen(), false));
+    }
+
+    /** Before the step after this one. */
+    public LessonProgress next() {
+        return with(step + 1, hints, fresh());
+    }
+
+    private LessonProgress with(int at, int used, StepState there) {
+        return new LessonProgress(
+                lesson, minutes, at, steps, began, lastMet, attempts, failedInARow, used, there);
+    }
+}

@@ -1,0 +1,36 @@
+package turtlelab.classroom.lesson;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The initial lab of a lesson, set up in the order of these components.
+ *
+ * @param serve commands that run in the background for the lab's lifetime
+ * @param first lines run before any node exists
+ * @param nodes the number of nodes that bootstrap the cluster
+ * @param waiting the flags of further nodes that are created but not started; those without flags
+ *     are initial members too
+ * @param then lines run last
+ */
+public record LessonSetup(
+        List<LessonLine.Run> serve,
+        List<LessonLine> first,
+        String engine,
+        String relay,
+        int nodes,
+        List<Map<String, String>> waiting,
+        Map<String, String> keys,
+        Optional<String> leader,
+        List<LessonLine> then) {
+
+    /** How many nodes are made. */
+    public int size() {
+        return nodes + waiting.size();
+    }
+
+    public boolean needsEtcd() {
+        return engine.equals("etcd");
+    }
+}

@@ -1,0 +1,57 @@
+package turtlelab.classroom.lesson.check;
+
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** The syntax of a check keyword's value. */
+enum ClauseSyntax {
+    AMOUNT(
+            "none|(at least |at most |not )?[0-9]{1,9}",
+            "a number, `at least N`, `at most N`, `not N` or `none`"),
+    TERM(
+            "same|higher( by [0-9]{1,9})?|(at least |at most |not )?[0-9]{1,9}",
+            "a number, `at least N`, `same`, `higher` or `higher by N`"),
+    LEADER(
+            "(not )?turtle[0-9]+|none|any|same|other",
+            "a node, `not NODE`, `any`, `none`, `same` or `other`"),
+    ENDPOINT("(not )?(turtle[0-9]+|leader)", "a node or `leader`, or `not` and one of these"),
+    NODE("turtle[0-9]+", "a node, such as turtle1"),
+    NODE_STATE(
+            "(not )?(running|stopped|paused|healthy|member|voter|learner|new)",
+            "running, stopped, paused, healthy, member, voter, learner or new, or `not` and one"),
+    OUTCOME("ok|not ok", "`ok` or `not ok`"),
+    BOOLEAN("true|false", "`true` or `false`"),
+    EQUAL("equal", "`equal`"),
+    TEXT("(?s).+", "a text");
+
+    private static final String NOT = "not ";
+
+    private final String pattern;
+    private final String description;
+
+    ClauseSyntax(String pattern, String description) {
+        this.pattern = pattern;
+        this.description = description;
+    }
+
+    /** Returns the expected syntax if the value is invalid. */
+    Optional<String> validate(String value) {
+        return value.matches(pattern) ? Optional.empty() : Optional.of(description);
+    }
+
+    /** Whether the number satisfies the amount expression. */
+    static boolean fits(String amount, long number) {
+        long named = amount.equals("none") ? 0 : Long.parseLong(amount.replaceAll("[^0-9]", ""));
+        return switch (amount.replaceAll("[0-9]", "")) {
+            case "at least " -> number >= named;
+            case "at most " -> number <= named;
+            case NOT -> number != named;
+            default -> number == named;
+        };
+    }
+
+    /** Tests the value, negating the result if it begins with {@code not}. */
+    static boolean orNot(String value, Predicate<String> test) {
+        return value.startsWith(NOT) ? !test.test(value.substring(NOT.length())) : test.test(value);
+    }
+}

@@ -1,0 +1,33 @@
+package turtlelab.classroom.lesson.check;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** A set of keywords with values, which must all hold for the same observation. */
+public record Clauses(Map<CheckKeyword, String> values) {
+    /** Returns the value of this keyword, if present. */
+    public Optional<String> get(CheckKeyword keyword) {
+        return Optional.ofNullable(values.get(keyword));
+    }
+
+    /**
+     * Whether all clauses hold for the observation.
+     *
+     * @param base the lab when the step began, which {@code higher} and {@code new} compare with
+     */
+    public boolean hold(
+            LessonObservation observation, ObservedLab base, LessonPlaceholders placeholders) {
+        var evaluator = new ConditionEvaluator(this, observation, base, placeholders);
+        return values.entrySet().stream()
+                .allMatch(it -> evaluator.holds(it.getKey(), placeholders.expand(it.getValue())));
+    }
+
+    @Override
+    public String toString() {
+        return values.entrySet().stream()
+                .sorted(Map.Entry.comparingByKey())
+                .map(it -> it.getKey() + ": " + it.getValue())
+                .collect(Collectors.joining(", "));
+    }
+}

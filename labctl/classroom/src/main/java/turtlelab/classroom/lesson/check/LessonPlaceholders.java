@@ -1,0 +1,96 @@
+package turtlelab.classroom.lesson.check;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The values of placeholders: <code>{turtle1}</code>, <code>{leader}</code> and <code>{follower}
+ * </code> are client URLs; each may end in {@code .peer}, {@code .name} or {@code .id}.
+ *
+ * @param values all other placeholders
+ */
+public record LessonPlaceholders(ObservedLab lab, Map<String, String> values) {
+    private static final Pattern NAME = Pattern.compile("\\{([a-z][a-z0-9.-]*)}");
+    private static final Pattern NODE_PLACEHOLDER =
+            Pattern.compile("(turtle[1-9][0-9]?|leader|follower)(\\.peer|\\.name|\\.id|)");
+    private static final List<String> BUILT_IN = List.of("behind", "host", "scratch");
+
+    /** Returns a copy with the values captured from this history. */
+    public LessonPlaceholders with(
+            Map<String, CapturePattern> captures, List<LessonObservation> history) {
+        var all = new HashMap<>(values);
+        captures.forEach((name, how) -> how.from(history).ifPresent(it -> all.put(name, it)));
+        return new LessonPlaceholders(lab, all);
+    }
+
+    /** Returns the undefined placeholders in this text. */
+    public static List<String> unknown(String text, Collection<String> captures) {
+        return NAME.matcher(text)
+                .results()
+                .map(found -> found.group(1))
+                .filter(name -> !NODE_PLACEHOLDER.matcher(name).matches())
+                .filter(name -> !BUILT_IN.contains(name) && !captures.contains(name))
+                .toList();
+    }
+
+    /** Returns examples for spelling suggestions. */
+    public static List<String> examples() {
+        var ofNodes = Stream.of("turtle1", "turtle1.peer", "turtle1.id", "leader", "leader.name");
+        return Stream.of(ofNodes, Stream.of("follower"), BUILT_IN.stream())
+                .flatMap(it -> it)
+                .toList();
+    }
+
+    /** Expands the placeholders; one without a value yet is written in upper case. */
+    public String expand(String text) {
+        return NAME.matcher(text)
+                .replaceAll(
+                        found -> {
+                            var name = found.group(1);
+                            var value = value(name).orElse(name.toUpperCase(Locale.ROOT));
+                            return Matcher.quoteReplacement(value);
+                        });
+    }
+
+    /** Whether every placeholder in this text has a value. */
+    public boolean canExpand(String text) {
+        return NAME.matcher(text).results().allMatch(found -> value(found.group(1)).isPresent());
+    }
+
+    private Optional<String> value(String name) {
+        if (name.equals("behind")) {
+            return Optional.of(String.join(", ", lab.behind())).filter(it -> !it.isEmpty());
+        }
+        var ofNode = NODE_PLACEHOLDER.matcher(name);
+        return ofNode.matches()
+                ? node(ofNode.group(1)).flatMap(it -> part(it, ofNode.group(2)))
+                : Optional.ofNullable(values.get(name));
+    }
+
+    private Optional<ObservedLab.Node> node(String name) {
+        return switch (name) {
+            case "leader" -> lab.node(lab.leader());
+            case "follower" ->
+                    lab.nodes().stream()
+                            .filter(it -> it.isHealthy() && !it.name().equals(lab.leader()))
+                            .findFirst();
+            default -> lab.node(name);
+        };
+    }
+
+    private Optional<String> part(ObservedLab.Node node, String part) {
+        return switch (part) {
+            case ".peer" -> Optional.of(node.peer());
+            case ".name" -> Optional.of(node.name());
+            case ".id" -> lab.member(node.name()).map(ObservedLab.Member::id);
+            default -> Optional.of(node.client());
+        };
+    }
+}

@@ -1,0 +1,73 @@
+package turtlelab.classroom.lesson.check;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The state of a lab at one poll.
+ *
+ * @param leader the leader of the highest term; empty if none
+ * @param members from the leader, or else the first node that responds
+ * @param clusters the number of distinct cluster IDs
+ * @param faults active faults, as {@code labctl fault list} prints them
+ * @param keys the existing keys that the lesson checks
+ * @param writeMillis write latency; {@link #NO_WRITE} if no write was tried or it failed
+ */
+public record ObservedLab(
+        List<Node> nodes,
+        String leader,
+        List<Member> members,
+        int clusters,
+        List<String> faults,
+        Map<String, String> keys,
+        long writeMillis) {
+    public static final long NO_WRITE = -1;
+
+    /** The state when no lab exists. */
+    public static final ObservedLab NOTHING =
+            new ObservedLab(List.of(), "", List.of(), 0, List.of(), Map.of(), NO_WRITE);
+
+    /** The state of a node. */
+    public enum State {
+        STOPPED,
+        PAUSED,
+        /** Running without a leader. */
+        LOST,
+        /** Following a leader, but missing committed entries. */
+        BEHIND,
+        CURRENT
+    }
+
+    /** A node with its URLs; the term is 0 if unknown. */
+    public record Node(String name, String client, String peer, State state, long term) {
+        public boolean runs() {
+            return state != State.STOPPED && state != State.PAUSED;
+        }
+
+        public boolean isHealthy() {
+            return state == State.BEHIND || state == State.CURRENT;
+        }
+    }
+
+    /** A member of the cluster; one that never ran has the name of its node. */
+    public record Member(String id, String name, boolean learner) {}
+
+    public Optional<Node> node(String name) {
+        return nodes.stream().filter(it -> it.name().equals(name)).findFirst();
+    }
+
+    public Optional<Member> member(String name) {
+        return members.stream().filter(it -> it.name().equals(name)).findFirst();
+    }
+
+    /** Returns the nodes that are or may be behind the leader. */
+    public List<String> behind() {
+        return nodes.stream().filter(it -> it.state() != State.CURRENT).map(Node::name).toList();
+    }
+
+    /** Returns a copy without the write latency, which differs at each poll. */
+    public ObservedLab unmeasured() {
+        return new ObservedLab(nodes, leader, members, clusters, faults, keys, NO_WRITE);
+    }
+}

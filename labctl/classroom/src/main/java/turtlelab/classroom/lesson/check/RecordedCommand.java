@@ -1,0 +1,58 @@
+package turtlelab.classroom.lesson.check;
+
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * A command that the learner ran.
+ *
+ * @param words labctl's arguments; etcdctl commands begin with {@code ctl}
+ * @param said its output
+ * @param at its only endpoint; empty if it had several
+ */
+public record RecordedCommand(List<String> words, int exit, String said, String at) {
+    /** The placeholder for an observation without a command. */
+    public static final RecordedCommand NONE = new RecordedCommand(List.of(), 0, "", "");
+
+    private static final Set<String> WRITES = Set.of("put", "set", "mk", "del", "rm", "txn");
+    private static final Pattern USAGE_ERROR = Pattern.compile("unknown flag|command needs|Usage:");
+
+    /** Returns the arguments before the first that could be an arbitrary key. */
+    public static List<String> beforeKeys(List<String> words) {
+        return words.stream().takeWhile(it -> !it.equals("get") && !WRITES.contains(it)).toList();
+    }
+
+    /** Whether it contains these arguments, in this order. */
+    boolean has(String wanted) {
+        var left = new ArrayDeque<>(List.of(wanted.split("[ =]+", -1)));
+        for (var word : words) {
+            for (var part : word.split("=", 2)) {
+                if (part.equals(left.peek())) {
+                    left.remove();
+                }
+            }
+        }
+        return left.isEmpty();
+    }
+
+    /** Whether it sent a write; a usage error sends nothing. */
+    boolean isWrite() {
+        return WRITES.stream().anyMatch(verb -> has("ctl " + verb))
+                && !USAGE_ERROR.matcher(said).find();
+    }
+
+    /** Returns the output as one line, since wrapping depends on the terminal width. */
+    String unwrapped() {
+        return said.replaceAll("\\s+", " ");
+    }
+
+    boolean isSerializable() {
+        return has("--consistency s");
+    }
+
+    boolean returned(String value) {
+        return exit == 0 && said.lines().anyMatch(value::equals);
+    }
+}

@@ -1,0 +1,27 @@
+package turtlelab.classroom.lesson.check;
+
+import java.util.Locale;
+
+/**
+ * A condition for completing a step.
+ *
+ * @param otherwise the message shown while it is unmet
+ */
+public record StepCondition(When when, Clauses clauses, String otherwise) {
+    /** At which moment of the step the clauses are true. */
+    public enum When {
+        /** At the last one. */
+        NOW,
+        /** At any. */
+        ONCE,
+        /** After the moment that met the preceding {@code once} or {@code later}. */
+        LATER,
+        /** At none. */
+        NEVER;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package turtlelab.classroom.room.learner;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import turtlelab.classroom.room.message.RoomText;
+import turtlelab.classroom.room.message.TeacherNotice;
+import turtlelab.classroom.web.WebException;
+
+/** A listener that handles each teacher's notice once, as far as the learner has consented. */
+final class NoticeListener {
+    // The learner reads these as the teacher's words.
+    private static final String REQUESTED = "Please restart this lesson: `labctl lesson reset`.";
+    private static final String DONE = "I have reset this lesson for you.";
+    private static final String FAILED =
+            "I could not reset this lesson for you. Please try `labctl lesson reset`.";
+
+    private final SeatClient client;
+    private final RoomLearner learner;
+    private final boolean mayReset;
+    private long last;
+
+    NoticeListener(SeatClient client, RoomLearner learner, boolean mayReset) {
+        this.client = client;
+        this.learner = learner;
+        this.mayReset = mayReset;
+    }
+
+    /** Polls once; returns whether the room responded. */
+    boolean listen() {
+        try {
+            client.listen(last).forEach(this::handle);
+            return true;
+        } catch (IOException | WebException _) { // the next report finds out what it means
+            return false;
+        } catch (UncheckedIOException _) { // a full disk loses this notice, and not the next
+            return true;
+        }
+    }
+
+    private void handle(TeacherNotice notice) {
+        if (notice.number() <= last) {
+            return;
+        }
+        last = notice.number();
+        switch (notice.kind()) {
+            case SAY -> learner.show(RoomText.escape(notice.text()));
+            case RESET -> reset(notice.text());
+        }
+    }
+
+    /** Ignored if the learner has moved on to another lesson. */
+    private void reset(String lesson) {
+        if (!lesson.isEmpty() && lesson.equals(learner.progress().lesson())) {
+            learner.show(!mayReset ? REQUESTED : learner.reset() ? DONE : FAILED);
+        }
+    }
+}

@@ -1,0 +1,15 @@
+package turtlelab.classroom.room.learner;
+
+import turtlelab.classroom.room.message.SeatMessage;
+
+/** The only interface through which a room observes or affects a learner. */
+public interface RoomLearner {
+    /** Returns the current progress. */
+    SeatMessage.At progress();
+
+    /** Shows one line, which is safe to print. */
+    void show(String line);
+
+    /** Restarts the lesson; returns whether that worked. */
+    boolean reset();
+}

@@ -1,0 +1,77 @@
+package turtlelab.classroom.room.learner;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import turtlelab.classroom.web.WebException;
+import turtlelab.common.base.Clock;
+
+/** A learner's session in a room: it sends reports and receives notices until the seat ends. */
+public final class SeatSession {
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration LISTEN_DELAY = Duration.ofMillis(500);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
+
+    private final SeatFolder folder;
+    private final RoomLearner learner;
+    private final Clock time;
+    private final InstantSource wall;
+
+    public SeatSession(SeatFolder folder, RoomLearner learner, Clock time, InstantSource wall) {
+        this.folder = folder;
+        this.learner = learner;
+        this.time = time;
+        this.wall = wall;
+    }
+
+    /**
+     * Runs the session.
+     *
+     * @return why the seat ended; empty if the learner left or rejoined
+     */
+    public Optional<String> run(RoomMembership membership, SeatClient client)
+            throws InterruptedException {
+        var reporter = new SeatReporter(client, time);
+        var listener = new NoticeListener(client, learner, membership.mayReset());
+        var thread =
+                Thread.ofPlatform().daemon().name("room").start(() -> listen(listener, reporter));
+        try {
+            return report(membership, reporter);
+        } catch (WebException unseated) {
+            return Optional.of(unseated.reason());
+        } finally {
+            thread.interrupt();
+        }
+    }
+
+    private Optional<String> report(RoomMembership membership, SeatReporter reporter)
+            throws InterruptedException {
+        while (folder.membership().equals(Optional.of(membership))) {
+            if (wall.instant().isAfter(membership.ends())) {
+                return Optional.of(
+                        "your seat has ended (after %d hours)"
+                                .formatted(RoomMembership.LIFETIME.toHours()));
+            }
+            reporter.report(learner.progress());
+            if (reporter.isConnected()) {
+                folder.markReachable();
+            } else {
+                folder.markUnreachable(wall.instant());
+            }
+            time.pause(POLL_INTERVAL);
+        }
+        return Optional.empty();
+    }
+
+    /** While the room is unreachable, only the reporter retries. */
+    private void listen(NoticeListener listener, SeatReporter reporter) {
+        try {
+            while (true) {
+                boolean hasFailed = reporter.isConnected() && !listener.listen();
+                time.pause(hasFailed ? RETRY_DELAY : LISTEN_DELAY);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

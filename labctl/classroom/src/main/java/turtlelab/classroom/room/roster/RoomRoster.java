@@ -1,0 +1,208 @@
+package turtlelab.classroom.room.roster;
+
+import java.net.InetAddress;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.random.RandomGenerator;
+import turtlelab.classroom.room.message.RoomText;
+import turtlelab.classroom.room.message.SeatMessage;
+import turtlelab.classroom.room.message.SeatTicket;
+import turtlelab.classroom.room.message.TeacherNotice;
+import turtlelab.classroom.room.roster.SeatRecord.Hand;
+import turtlelab.classroom.room.roster.SeatTable.Seat;
+import turtlelab.classroom.web.WebException;
+import turtlelab.classroom.web.WebToken;
+
+/**
+ * The roster of a room's learners and their progress. Each call is atomic, or throws {@link
+ * WebException}.
+ */
+public final class RoomRoster {
+    /** The seat number that addresses all seats. */
+    public static final int EVERYBODY = 0;
+
+    private final RosterStore store;
+    private final Map<String, LessonOutline> lessons;
+    private final InstantSource clock;
+    private final JoinCode code;
+    private final SeatTable seatTable = new SeatTable();
+    private long lastNotice;
+
+    /**
+     * Loads the stored roster and its code, or creates an empty one with a new code.
+     *
+     * @param lessons the teacher's lessons, by name
+     */
+    public RoomRoster(
+            RosterStore store,
+            Map<String, LessonOutline> lessons,
+            InstantSource clock,
+            RandomGenerator random) {
+        this.store = store;
+        this.lessons = Map.copyOf(lessons);
+        this.clock = clock;
+        store.dropIfOld(clock);
+        code =
+                new JoinCode(
+                        store.header()
+                                .map(RosterStore.Header::code)
+                                .orElse(JoinCode.generate(random)));
+        store.entries().forEach(seatTable::add);
+        seatTable.evictIdleSince(clock.millis() - RosterStore.RETENTION.toMillis());
+    }
+
+    public String code() {
+        return code.code();
+    }
+
+    /** Assigns a seat; a caller with a seat's token keeps that seat. */
+    public synchronized SeatTicket join(InetAddress caller, String token, SeatMessage.Join join) {
+        long now = clock.millis();
+        code.verify(caller, join.code(), now);
+        var own = seatTable.withToken(token).filter(it -> !it.entry.hasLeft());
+        if (own.isPresent()) {
+            var seat = own.get();
+            seat.entry = seat.entry.named(join.name());
+            return new SeatTicket(seat.entry.seat(), token);
+        }
+        var ticket = new SeatTicket(seatTable.allocate(), WebToken.generate().text());
+        var digest = SeatTable.digest(ticket.token());
+        var at = SeatMessage.At.nothing("");
+        seatTable.add(
+                new SeatRecord(ticket.seat(), join.name(), digest, at, 0, now, Hand.DOWN, ""));
+        return ticket;
+    }
+
+    public synchronized void report(String token, SeatMessage.At at) {
+        var seat = admit(token);
+        seat.entry = seat.entry.with(at, clock.millis());
+    }
+
+    /** A hand that is up keeps its turn when the question changes. */
+    public synchronized void help(String token, SeatMessage.Help help) {
+        var seat = admit(token);
+        var before = seat.entry.hand();
+        long since = before.raised() ? before.since() : clock.millis();
+        seat.entry = seat.entry.with(help.raised() ? new Hand(since, help.text()) : Hand.DOWN);
+    }
+
+    public synchronized void leave(String token, SeatMessage.Leave leave) {
+        unseat(admit(token), "has left", leave.reason());
+    }
+
+    /** The seat's next notices, when there are some. */
+    public synchronized CompletableFuture<List<TeacherNotice>> listen(
+            String token, SeatMessage.Listen last) {
+        var seat = authenticate(token);
+        acquire(seat.listens);
+        return seat.inbox.listen(last.after(), clock.millis());
+    }
+
+    /**
+     * Sends a message. One to a single seat answers its hand, which goes down.
+     *
+     * @return to how many seats
+     */
+    public synchronized int say(int to, String text) {
+        if (text.isBlank()) {
+            throw new WebException(400, "the message is empty: write something");
+        }
+        var notice = notice(TeacherNotice.Kind.SAY, text.replaceAll("\\s*\\R\\s*", " "));
+        var targets = targets(to);
+        targets.forEach(it -> it.inbox.add(notice, clock.millis()));
+        if (to != EVERYBODY) {
+            lowerHand(to);
+        }
+        return targets.size();
+    }
+
+    /** Asks one seat to restart its lesson. */
+    public synchronized void reset(int number) {
+        var seat = seatTable.taken(number);
+        var state = row(seat.entry).state();
+        if (state == RosterRow.State.AWAY || state == RosterRow.State.IDLE) {
+            var why = state == RosterRow.State.AWAY ? "is away" : "has not started a lesson";
+            throw new WebException(
+                    409, "seat %d %s: send a message instead".formatted(number, why));
+        }
+        seat.inbox.add(notice(TeacherNotice.Kind.RESET, seat.entry.at().lesson()), clock.millis());
+    }
+
+    public synchronized void lowerHand(int number) {
+        var seat = seatTable.taken(number);
+        seat.entry = seat.entry.with(Hand.DOWN);
+    }
+
+    /**
+     * Ends seats; their rows stay.
+     *
+     * @return how many
+     */
+    public synchronized int dismiss(int number, String reason) {
+        var why = RoomText.atMost(200, "the reason", reason);
+        var targets = targets(number);
+        targets.forEach(it -> unseat(it, "dismissed by the teacher", why));
+        return targets.size();
+    }
+
+    /** All seats, those that need the teacher first. */
+    public synchronized List<RosterRow> rows() {
+        return seatTable.entries().stream().map(this::row).sorted(RosterRow.BY_URGENCY).toList();
+    }
+
+    /** Evicts the seats that have not reported for a day, and stores the others. */
+    public synchronized void save() {
+        long now = clock.millis();
+        seatTable.evictIdleSince(now - RosterStore.RETENTION.toMillis());
+        store.write(new RosterStore.Header(code(), now), seatTable.entries());
+    }
+
+    /** Completes all pending long polls. */
+    public synchronized void releaseListeners() {
+        seatTable.taken().forEach(it -> it.inbox.release());
+    }
+
+    private RosterRow row(SeatRecord entry) {
+        var outline = lessons.getOrDefault(entry.at().lesson(), LessonOutline.UNKNOWN);
+        return RosterRow.of(entry, outline, clock.millis());
+    }
+
+    private List<Seat> targets(int number) {
+        return number == EVERYBODY ? seatTable.taken() : List.of(seatTable.taken(number));
+    }
+
+    /** Numbers follow the clock, so that they go on rising after a restart. */
+    private TeacherNotice notice(TeacherNotice.Kind kind, String text) {
+        lastNotice = Math.max(lastNotice + 1, clock.millis());
+        return new TeacherNotice(lastNotice, kind, text);
+    }
+
+    private static void unseat(Seat seat, String how, String reason) {
+        seat.entry = seat.entry.left(reason.isEmpty() ? how : how + ": " + reason);
+        seat.inbox.release();
+    }
+
+    private Seat admit(String token) {
+        var seat = authenticate(token);
+        acquire(seat.messages);
+        return seat;
+    }
+
+    private Seat authenticate(String token) {
+        var seat = seatTable.withToken(token);
+        var reason = seat.map(it -> it.entry.farewell()).orElse("the room has forgotten it");
+        if (!reason.isEmpty()) {
+            throw new WebException(SeatMessage.SEAT_GONE, "your seat has ended (" + reason + ")");
+        }
+        return seat.orElseThrow();
+    }
+
+    private void acquire(RoomRateLimiter limiter) {
+        if (!limiter.tryAcquire(clock.millis())) {
+            throw new WebException(
+                    SeatMessage.RATE_LIMITED, "more than two messages a second: wait a moment");
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package turtlelab.classroom.room.teacher;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.javalin.http.Context;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import turtlelab.classroom.room.message.RoomAddress;
+import turtlelab.classroom.room.message.RoomJson;
+import turtlelab.classroom.room.message.RoomTransport;
+import turtlelab.classroom.room.message.SeatMessage;
+import turtlelab.classroom.room.message.TeacherNotice;
+import turtlelab.classroom.room.roster.RoomRoster;
+import turtlelab.classroom.web.WebException;
+import turtlelab.classroom.web.WebRoutes;
+import turtlelab.classroom.web.WebToken;
+import turtlelab.common.base.Json;
+
+/**
+ * The room's routes: seats send messages, and the teacher's page and labctl send commands. Even
+ * reading the roster needs authorization, since learners on a shared machine reach loopback too.
+ *
+ * @param key the token of the teacher's labctl
+ * @param used called for each successful request
+ */
+record RoomRoutes(RoomRoster roster, WebToken key, Runnable used) {
+    static final String TERMINAL = "/terminal/";
+
+    void register(WebRoutes routes) {
+        respond(routes, SeatMessage.Join.class, this::join);
+        respond(routes, SeatMessage.Listen.class, this::listen);
+        accept(routes, SeatMessage.At.class, roster::report);
+        accept(routes, SeatMessage.Help.class, roster::help);
+        accept(routes, SeatMessage.Leave.class, roster::leave);
+        for (var kind : TeacherCommand.KINDS) {
+            var name = TeacherCommand.name(kind);
+            routes.change("/order/" + name, localOnly((body, http) -> execute(kind, body, http)));
+            routes.call(
+                    TERMINAL + name,
+                    2 * SeatMessage.MAX_BYTES,
+                    localOnly((body, http) -> execute(kind, body, withKey(http))));
+        }
+    }
+
+    private <M extends SeatMessage> void accept(
+            WebRoutes routes, Class<M> kind, BiConsumer<String, M> to) {
+        respond(
+                routes,
+                kind,
+                (message, http) -> {
+                    to.accept(token(http), message);
+                    return Map.of();
+                });
+    }
+
+    private <M extends SeatMessage> void respond(
+            WebRoutes routes, Class<M> kind, BiFunction<M, Context, Object> respond) {
+        routes.call(
+                SeatMessage.path(kind),
+                SeatMessage.MAX_BYTES,
+                localOnly((body, http) -> respond.apply(RoomJson.read(body, kind), http)));
+    }
+
+    private Object join(SeatMessage.Join join, Context http) {
+        return roster.join(caller(http), token(http), join);
+    }
+
+    private Object listen(SeatMessage.Listen listen, Context http) {
+        return new TeacherNotice.Batch(
+                roster.listen(token(http), listen)
+                        .completeOnTimeout(
+                                List.of(),
+                                RoomTransport.LONG_POLL.toMillis(),
+                                TimeUnit.MILLISECONDS)
+                        .join());
+    }
+
+    private Object execute(Class<? extends TeacherCommand> kind, JsonNode body, Context http) {
+        var request = http.req();
+        var address = new RoomAddress(literal(request.getLocalAddr()), request.getLocalPort());
+        return RoomJson.read(body, kind).execute(roster, address.toString());
+    }
+
+    private Context withKey(Context http) {
+        if (!key.matches(token(http))) {
+            throw new WebException(401, "this is for the teacher: run it where `room serve` runs");
+        }
+        return http;
+    }
+
+    /** Checks the caller's address, since a router may forward outside traffic to a local port. */
+    private WebRoutes.JsonHandler localOnly(BiFunction<JsonNode, Context, Object> respond) {
+        return (body, http) -> {
+            if (!RoomAddress.isLocal(caller(http))) {
+                throw new WebException(
+                        403, "a room serves its local network only: join that first");
+            }
+            var json = Json.write(respond.apply(body, http));
+            used.run();
+            http.contentType("application/json; charset=utf-8").result(json);
+        };
+    }
+
+    private static InetAddress caller(Context http) {
+        return literal(http.req().getRemoteAddr());
+    }
+
+    private static InetAddress literal(String numbers) {
+        return InetAddress.ofLiteral(numbers);
+    }
+
+    private static String token(Context http) {
+        var header = Objects.requireNonNullElse(http.header("Authorization"), "");
+        return header.replaceFirst("^Bearer ?", "");
+    }
+}

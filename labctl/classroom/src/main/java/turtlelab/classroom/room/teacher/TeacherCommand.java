@@ -1,0 +1,88 @@
+package turtlelab.classroom.room.teacher;
+
+import com.fasterxml.jackson.annotation.JsonTypeName;
+import java.util.List;
+import turtlelab.classroom.event.WireNames;
+import turtlelab.classroom.room.roster.RoomRoster;
+import turtlelab.classroom.room.roster.RosterCsv;
+import turtlelab.classroom.room.roster.RosterRow;
+
+/** A command from the teacher's page or terminal to the room. */
+public sealed interface TeacherCommand {
+    /** All command types; the URL path of each is its name. */
+    List<Class<? extends TeacherCommand>> KINDS =
+            List.of(Show.class, Export.class, Say.class, Reset.class, Lower.class, Dismiss.class);
+
+    /** Executes the command and returns the response. */
+    Object execute(RoomRoster roster, String address);
+
+    /** The last part of its path. */
+    static String name(Class<? extends TeacherCommand> kind) {
+        return WireNames.of(kind);
+    }
+
+    /** The room at one moment, and how to join it. */
+    record Shown(String address, String code, List<RosterRow> seats) {}
+
+    /** The roster as CSV. */
+    record Exported(String csv) {}
+
+    /** The number of seats that a command affected. */
+    record Done(int seats) {}
+
+    /** Requests the roster. */
+    @JsonTypeName("show")
+    record Show() implements TeacherCommand {
+        @Override
+        public Shown execute(RoomRoster roster, String address) {
+            return new Shown(address, roster.code(), roster.rows());
+        }
+    }
+
+    /** Requests the roster as CSV. */
+    @JsonTypeName("export")
+    record Export() implements TeacherCommand {
+        @Override
+        public Exported execute(RoomRoster roster, String address) {
+            return new Exported(RosterCsv.of(roster.rows()));
+        }
+    }
+
+    /** A message to one seat, or to {@link RoomRoster#EVERYBODY}. */
+    @JsonTypeName("say")
+    record Say(int seat, String text) implements TeacherCommand {
+        @Override
+        public Done execute(RoomRoster roster, String address) {
+            return new Done(roster.say(seat, text));
+        }
+    }
+
+    /** Asks one seat to restart its lesson. */
+    @JsonTypeName("reset")
+    record Reset(int seat) implements TeacherCommand {
+        @Override
+        public Done execute(RoomRoster roster, String address) {
+            roster.reset(seat);
+            return new Done(1);
+        }
+    }
+
+    /** Takes a hand down. */
+    @JsonTypeName("lower")
+    record Lower(int seat) implements TeacherCommand {
+        @Override
+        public Done execute(RoomRoster roster, String address) {
+            roster.lowerHand(seat);
+            return new Done(1);
+        }
+    }
+
+    /** Ends one seat, or those of {@link RoomRoster#EVERYBODY}. */
+    @JsonTypeName("dismiss")
+    record Dismiss(int seat, String reason) implements TeacherCommand {
+        @Override
+        public Done execute(RoomRoster roster, String address) {
+            return new Done(roster.dismiss(seat, reason));
+        }
+    }
+}

@@ -1,0 +1,187 @@
+package turtlelab.classroom.state;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import turtlelab.classroom.event.LabEvent;
+
+/** An immutable view of a lab: the latest event of each kind of state. */
+public final class LabViewState {
+    /** The number of log entries retained. */
+    static final int ENTRIES = 64;
+
+    private static final LabViewState EMPTY = new LabViewState(Map.of());
+
+    private final Map<Slot, LabEvent> states;
+
+    /** The key of a state; the name is empty for lab-wide state. */
+    private record Slot(Class<? extends LabEvent> type, String name) {}
+
+    private LabViewState(Map<Slot, LabEvent> states) {
+        this.states = states;
+    }
+
+    public static LabViewState empty() {
+        return EMPTY;
+    }
+
+    /** False for a duplicate state, or a state of a node that is not in the lab. */
+    public boolean isNew(LabEvent event) {
+        return slot(event)
+                .map(slot -> isHere(slot) && !merged(event).equals(states.get(slot)))
+                .orElse(true);
+    }
+
+    /** Returns the view after this event. */
+    public LabViewState with(LabEvent event) {
+        var slot = slot(event);
+        if (slot.isEmpty()) {
+            return this;
+        }
+        var next = new LinkedHashMap<>(states);
+        next.put(slot.get(), merged(event));
+        if (event instanceof LabEvent.Lab lab) {
+            next.keySet().removeIf(it -> !it.name().isEmpty() && !lab.nodes().contains(it.name()));
+        }
+        if (event instanceof LabEvent.Node node && node.condition() == LabEvent.Health.STOPPED) {
+            next.remove(
+                    new Slot(LabEvent.Role.class, node.name())); // the role ends with the process
+        }
+        return new LabViewState(next);
+    }
+
+    /** Returns events that rebuild this view from an empty one. */
+    public List<LabEvent> events() {
+        return states.values().stream()
+                .sorted(Comparator.comparing(it -> !(it instanceof LabEvent.Lab)))
+                .toList();
+    }
+
+    public List<String> nodes() {
+        return state(LabEvent.Lab.class, "").map(LabEvent.Lab::nodes).orElse(List.of());
+    }
+
+    public Optional<LabEvent.Node> node(String name) {
+        return state(LabEvent.Node.class, name);
+    }
+
+    public LabEvent.Health condition(String name) {
+        return node(name).map(LabEvent.Node::condition).orElse(LabEvent.Health.UNKNOWN);
+    }
+
+    public boolean responds(String name) {
+        return switch (condition(name)) {
+            case HEALTHY, UNHEALTHY -> true;
+            case PAUSED, STOPPED, UNKNOWN -> false;
+        };
+    }
+
+    /** Empty unless the node responds, so never stale. */
+    public Optional<LabEvent.Role> role(String name) {
+        return lastRole(name).filter(_ -> responds(name));
+    }
+
+    Optional<LabEvent.Role> lastRole(String name) {
+        return state(LabEvent.Role.class, name);
+    }
+
+    /** Empty unless the node responds. */
+    public Optional<LabEvent.Log> log(String name) {
+        return state(LabEvent.Log.class, name).filter(_ -> responds(name));
+    }
+
+    /** Returns the nodes in this role, highest term first. */
+    public List<LabEvent.Role> inRole(LabEvent.RaftRole raftRole) {
+        return nodes().stream()
+                .flatMap(name -> role(name).stream())
+                .filter(it -> it.role() == raftRole)
+                .sorted(Comparator.comparingLong(LabEvent.Role::term).reversed())
+                .toList();
+    }
+
+    public Optional<String> leader() {
+        return inRole(LabEvent.RaftRole.LEADER).stream().findFirst().map(LabEvent.Role::name);
+    }
+
+    public List<LabEvent.Member> members() {
+        return state(LabEvent.Members.class, "").map(LabEvent.Members::members).orElse(List.of());
+    }
+
+    public Optional<LabEvent.Member> member(String name) {
+        return members().stream().filter(it -> it.name().equals(name)).findFirst();
+    }
+
+    /** Returns the voters' names; all nodes until the membership is known. */
+    public List<String> voters() {
+        return members().isEmpty()
+                ? nodes()
+                : members().stream()
+                        .filter(it -> !it.learner())
+                        .map(LabEvent.Member::name)
+                        .toList();
+    }
+
+    /** Returns the voters that know a leader. */
+    public List<String> activeVoters() {
+        return voters().stream()
+                .filter(name -> role(name).flatMap(LabEvent.Role::leader).isPresent())
+                .toList();
+    }
+
+    public List<LabEvent.Fault> faults() {
+        return state(LabEvent.Faults.class, "").map(LabEvent.Faults::faults).orElse(List.of());
+    }
+
+    /** The rate of the lab clock. */
+    public double rate() {
+        return state(LabEvent.Clock.class, "").map(LabEvent.Clock::rate).orElse(1.0);
+    }
+
+    public boolean hasLesson() {
+        return state(LabEvent.Lesson.class, "").filter(it -> !it.name().isEmpty()).isPresent();
+    }
+
+    private <T extends LabEvent> Optional<T> state(Class<T> type, String name) {
+        return Optional.ofNullable(states.get(new Slot(type, name))).map(type::cast);
+    }
+
+    private boolean isHere(Slot slot) {
+        return slot.name().isEmpty() || nodes().contains(slot.name());
+    }
+
+    private LabEvent merged(LabEvent event) {
+        return event instanceof LabEvent.Log log ? merged(log) : event;
+    }
+
+    private LabEvent.Log merged(LabEvent.Log log) {
+        long from = log.entries().isEmpty() ? Long.MAX_VALUE : log.entries().getFirst().index();
+        long last = log.last().orElse(0L);
+        var kept =
+                state(LabEvent.Log.class, log.name()).stream()
+                        .flatMap(it -> it.entries().stream())
+                        .filter(it -> it.index() < from);
+        var entries =
+                Stream.concat(kept, log.entries().stream())
+                        .filter(it -> it.index() <= last && it.index() > last - ENTRIES)
+                        .toList();
+        return new LabEvent.Log(log.name(), log.last(), log.commit(), log.applied(), entries);
+    }
+
+    private static Optional<Slot> slot(LabEvent event) {
+        Optional<String> name =
+                switch (event) {
+                    case LabEvent.Node it -> Optional.of(it.name());
+                    case LabEvent.Role it -> Optional.of(it.name());
+                    case LabEvent.Log it -> Optional.of(it.name());
+                    case LabEvent.Lab _, LabEvent.Members _, LabEvent.Faults _ -> Optional.of("");
+                    case LabEvent.Clock _, LabEvent.Caption _, LabEvent.Lesson _ -> Optional.of("");
+                    case LabEvent.Patience _, LabEvent.Message _, LabEvent.Flow _ ->
+                            Optional.empty();
+                    case LabEvent.Key _, LabEvent.Unlisted _, LabEvent.Moment _ -> Optional.empty();
+                };
+        return name.map(it -> new Slot(event.getClass(), it));
+    }
+}

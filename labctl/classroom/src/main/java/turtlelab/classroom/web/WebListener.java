@@ -1,0 +1,111 @@
+package turtlelab.classroom.web;
+
+import java.io.IOException;
+import java.net.BindException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.StandardProtocolFamily;
+import java.net.StandardSocketOptions;
+import java.nio.channels.ServerSocketChannel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * A listening socket and the host names that it accepts.
+ *
+ * @param hosts the first is the one that is printed
+ * @param local whether only this machine can reach it
+ */
+record WebListener(ServerSocketChannel channel, List<String> hosts, int port, boolean local) {
+    private static final int BACKLOG = 256;
+    private static final int HTTP_PORT = 80;
+
+    static WebListener open(InetSocketAddress where) throws IOException {
+        if (where.isUnresolved()) {
+            throw new BindException(
+                    where.getHostString() + " is not known: name an address of this machine");
+        }
+        var hosts = hosts(where);
+        var channel =
+                where.getAddress() instanceof Inet4Address
+                        ? ServerSocketChannel.open(StandardProtocolFamily.INET)
+                        : ServerSocketChannel.open();
+        try {
+            channel.setOption(StandardSocketOptions.SO_REUSEADDR, true).bind(where, BACKLOG);
+        } catch (IOException e) {
+            channel.close();
+            throw new IOException(bindError(where, e), e);
+        }
+        int port = channel.socket().getLocalPort();
+        return new WebListener(channel, hosts, port, where.getAddress().isLoopbackAddress());
+    }
+
+    String authority() {
+        return hosts.getFirst() + ":" + port;
+    }
+
+    /** Whether this {@code Host} header is accepted. */
+    boolean acceptsHost(String authority) {
+        var name = authority.toLowerCase(Locale.ROOT);
+        return hosts.stream().anyMatch(host -> name.equals(host + ":" + port))
+                || (port == HTTP_PORT && hosts.contains(name));
+    }
+
+    private static String bindError(InetSocketAddress where, IOException cause) throws IOException {
+        var address = where.getAddress();
+        var ours =
+                address.isAnyLocalAddress()
+                        || address.isLoopbackAddress()
+                        || NetworkInterface.getByInetAddress(address) != null;
+        if (!ours) {
+            return where.getHostString() + " is not an address of this machine: name one that is";
+        }
+        return "port %d of %s is taken or not allowed (%s): choose another with --port"
+                .formatted(where.getPort(), where.getHostString(), cause.getMessage());
+    }
+
+    private static List<String> hosts(InetSocketAddress where) throws IOException {
+        var address = where.getAddress();
+        var hosts = new ArrayList<String>();
+        if (address.isAnyLocalAddress()) {
+            hosts.addAll(ofThisMachine());
+        } else if (address.isLoopbackAddress() || where.getHostString().contains(":")) {
+            hosts.add(literal(address));
+        } else {
+            hosts.add(where.getHostString().toLowerCase(Locale.ROOT));
+            hosts.add(literal(address));
+        }
+        hosts.add("localhost");
+        return List.copyOf(hosts);
+    }
+
+    /** Those that other machines reach come first. */
+    private static List<String> ofThisMachine() throws IOException {
+        var all = new ArrayList<String>();
+        for (var nic : NetworkInterface.networkInterfaces().toList()) {
+            if (nic.isUp() && !nic.isLoopback()) {
+                nic.inetAddresses()
+                        .filter(Inet4Address.class::isInstance)
+                        .forEach(address -> all.addFirst(literal(address)));
+            }
+        }
+        all.add("127.0.0.1");
+        return all;
+    }
+
+    /** As a browser writes it: of IPv6 the longest run of zeros is left out. */
+    private static String literal(InetAddress address) {
+        var text = address.getHostAddress();
+        if (address instanceof Inet4Address) {
+            return text;
+        }
+        var groups = ":" + text.replaceFirst("%.*", "") + ":";
+        for (int zeros = 7; zeros > 1 && !groups.contains("::"); zeros--) {
+            groups = groups.replaceFirst(":" + "0:".repeat(zeros), "::");
+        }
+        return "[" + groups.replaceAll("^:(?!:)|(?<!:):$", "") + "]";
+    }
+}

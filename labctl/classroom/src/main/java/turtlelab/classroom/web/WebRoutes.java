@@ -1,0 +1,95 @@
+package turtlelab.classroom.web;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.javalin.config.JavalinConfig;
+import io.javalin.http.Context;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * A routing table in which a path is registered by purpose and always gets the matching security
+ * checks. Handlers may throw {@link WebException}.
+ */
+public final class WebRoutes {
+    private static final int MAX_BODY_BYTES = 64 * 1024;
+
+    private final WebGuard guard;
+    private final PageFiles files;
+    private final Map<String, Handler> table = new HashMap<>();
+
+    WebRoutes(WebGuard guard, PageFiles files) {
+        this.guard = guard;
+        this.files = files;
+    }
+
+    /** A handler for a request without a body. */
+    public interface Handler {
+        void handle(Context http) throws IOException, InterruptedException;
+    }
+
+    /** A handler for a request with a JSON object as its body. */
+    public interface JsonHandler {
+        void handle(JsonNode body, Context http) throws IOException, InterruptedException;
+    }
+
+    /** A {@code GET} that changes nothing; needs the token unless the site is on loopback. */
+    public void read(String path, Handler handler) {
+        table.put(
+                path,
+                http -> {
+                    guard.requireMethod(http, "GET");
+                    guard.requireReadAccess(http);
+                    handler.handle(http);
+                });
+    }
+
+    /** A {@code POST} of the page itself, with the token. */
+    public void change(String path, JsonHandler jsonHandler) {
+        table.put(
+                path,
+                http -> {
+                    guard.requireMethod(http, "POST");
+                    guard.requireSameOrigin(http);
+                    guard.requireToken(http);
+                    jsonHandler.handle(guard.body(http, MAX_BODY_BYTES), http);
+                });
+    }
+
+    /** A {@code POST} of a program, never of a browser; the route itself checks who calls. */
+    public void call(String path, int maxBytes, JsonHandler jsonHandler) {
+        table.put(
+                path,
+                http -> {
+                    guard.requireMethod(http, "POST");
+                    guard.requireNoOrigin(http);
+                    jsonHandler.handle(guard.body(http, maxBytes), http);
+                });
+    }
+
+    void register(JavalinConfig config) {
+        config.routes.before(this::serve);
+    }
+
+    private void serve(Context http) throws IOException {
+        http.skipRemainingHandlers();
+        SecurityHeaders.HEADERS.forEach(http.res()::setHeader);
+        try {
+            guard.admit(http);
+            table.getOrDefault(http.path(), this::file).handle(http);
+        } catch (WebException e) {
+            refuse(http, e);
+        } catch (InterruptedException _) {
+            refuse(http, new WebException(503, "The server is shutting down."));
+        }
+    }
+
+    private void file(Context http) throws IOException {
+        guard.requireMethod(http, "GET");
+        files.send(http);
+    }
+
+    private static void refuse(Context http, WebException e) {
+        http.status(e.status()).contentType(SecurityHeaders.TEXT).result(e.reason());
+    }
+}

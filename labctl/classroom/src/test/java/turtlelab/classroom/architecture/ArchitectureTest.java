@@ -1,0 +1,28 @@
+package turtlelab.classroom.architecture;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import turtlelab.common.architecture.LayeringRules;
+import turtlelab.common.architecture.PackageLayers;
+
+/** The allowed dependencies between the classroom's packages. */
+class ArchitectureTest implements LayeringRules {
+    private static final PackageLayers LAYERS =
+            PackageLayers.of(
+                    "turtlelab.classroom.",
+                    List.of("page", "room"),
+                    List.of("web", "lesson", "incident", "journal"),
+                    List.of("state", "action"),
+                    List.of("event"));
+
+    @Override
+    public PackageLayers layers() {
+        return LAYERS;
+    }
+
+    @Test
+    void onlyPagesKnowTheirServer() {
+        LAYERS.only(List.of("page", "room", "web"), "io.javalin..", "org.eclipse.jetty..")
+                .check(LAYERS.classes());
+    }
+}

@@ -1,0 +1,5 @@
+/** Architecture tests. */
+@NullMarked
+package turtlelab.classroom.architecture;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,27 @@
+package turtlelab.classroom.room.learner;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import turtlelab.classroom.room.message.SeatMessage;
+
+/** A fake learner in the lesson {@code quorum} that records calls. */
+final class FakeLearner implements RoomLearner {
+    final List<String> told = new CopyOnWriteArrayList<>();
+    int resets;
+
+    @Override
+    public SeatMessage.At progress() {
+        return new SeatMessage.At("quorum", 1, false, 0, 0, 0, "1");
+    }
+
+    @Override
+    public void show(String line) {
+        told.add(line);
+    }
+
+    @Override
+    public boolean reset() {
+        resets++;
+        return true;
+    }
+}

@@ -1,0 +1,111 @@
+package turtlelab.drivers.exec;
+
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import turtlelab.common.base.StdStreams;
+import turtlelab.common.text.AtomicFile;
+
+/** A thread-safe shell that runs commands on this host. */
+public final class LocalShell implements Shell {
+
+    private static final Path DEV_NULL = Path.of("/dev/null");
+
+    private final Duration timeout;
+
+    /** Creates a shell whose {@link #run} has this timeout. */
+    public LocalShell(Duration timeout) {
+        this.timeout = timeout;
+    }
+
+    @Override
+    public ShellOutput run(ShellCommand command) {
+        var process = start(command, builder(command).redirectInput(DEV_NULL.toFile()));
+        try {
+            var reader = new ProcessOutputReader(command, process);
+            var out = reader.readAll(process.getInputStream());
+            var err = reader.readAll(process.getErrorStream());
+            if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+                throw new CommandFailedException(
+                        command, "did not end within " + timeout.toSeconds() + " s");
+            }
+            return new ShellOutput(process.exitValue(), reader.await(out), reader.await(err));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailedException(command, "interrupted");
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    @Override
+    public ShellOutput stream(ShellCommand command, Consumer<String> line)
+            throws InterruptedException {
+        return stream(command, builder(command), line);
+    }
+
+    @Override
+    public int follow(ShellCommand command, Consumer<String> line) throws InterruptedException {
+        return stream(command, builder(command).redirectErrorStream(true), line).exitCode();
+    }
+
+    private static ShellOutput stream(
+            ShellCommand command, ProcessBuilder builder, Consumer<String> line)
+            throws InterruptedException {
+        var process = start(command, builder.redirectInput(DEV_NULL.toFile()));
+        try {
+            var reader = new ProcessOutputReader(command, process);
+            var out = reader.lines(process.getInputStream(), line);
+            var err = reader.readAll(process.getErrorStream());
+            int exit = process.waitFor();
+            return new ShellOutput(exit, reader.await(out), reader.await(err));
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    @Override
+    public int attach(ShellCommand command, StdStreams streams) throws InterruptedException {
+        if (streams.areInheritable()) {
+            return start(command, builder(command).inheritIO()).waitFor();
+        }
+        var process = start(command, builder(command).redirectInput(DEV_NULL.toFile()));
+        try {
+            var reader = new ProcessOutputReader(command, process);
+            var out = reader.copy(process.getInputStream(), streams.out());
+            var err = reader.copy(process.getErrorStream(), streams.err());
+            int exit = process.waitFor();
+            reader.await(out);
+            reader.await(err);
+            return exit;
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    @Override
+    public void write(Path file, String text) {
+        AtomicFile.write(file, text);
+    }
+
+    private static ProcessBuilder builder(ShellCommand command) {
+        var builder = new ProcessBuilder(command.args());
+        builder.environment().putAll(command.environment());
+        var folder = command.folder();
+        if (folder != null) {
+            builder.directory(folder.toFile());
+        }
+        return builder.redirectOutput(Redirect.PIPE);
+    }
+
+    private static Process start(ShellCommand command, ProcessBuilder builder) {
+        try {
+            return builder.start();
+        } catch (IOException e) {
+            throw new CommandFailedException(command, String.valueOf(e.getMessage()));
+        }
+    }
+}

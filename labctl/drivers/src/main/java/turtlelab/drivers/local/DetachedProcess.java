@@ -1,0 +1,115 @@
+package turtlelab.drivers.local;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import turtlelab.drivers.api.HostTools;
+import turtlelab.drivers.api.NodeProcess;
+import turtlelab.drivers.exec.CommandFailedException;
+import turtlelab.drivers.exec.LocalShell;
+import turtlelab.drivers.exec.Shell;
+import turtlelab.drivers.exec.ShellCommand;
+
+/**
+ * A daemon on this host, recorded in a PID file in its directory. It leads its own session, so
+ * neither Ctrl-C nor closing labctl's terminal affects it, and it inherits none of labctl's
+ * streams.
+ */
+public final class DetachedProcess {
+
+    /** For Macs, which have Perl and no setsid(1). */
+    private static final List<String> SETSID_IN_PERL =
+            List.of("perl", "-MPOSIX", "-e", "setsid; exec @ARGV or die $!", "--");
+
+    private static final Path DEV_NULL = Path.of("/dev/null");
+
+    private final Path home;
+    private final Path log;
+    private final ProcessTable processes = new ProcessTable(Path.of("/proc"));
+    private final Shell shell = new LocalShell(Duration.ofSeconds(10));
+
+    /** Refers to the daemon of this directory, whether or not it is running. */
+    public DetachedProcess(Path home, Path log) {
+        this.home = home;
+        this.log = log;
+    }
+
+    /**
+     * Starts the daemon. A file lock makes concurrent labctl processes launch only one.
+     *
+     * @param prefix a command that execs the daemon, such as {@code nsenter}; may be empty
+     */
+    public void launch(List<String> prefix, ShellCommand daemon) {
+        try (var file = FileChannel.open(home.resolve("launching"), CREATE, WRITE);
+                var _ = file.lock()) {
+            if (process().isEmpty()) {
+                start(prefix, daemon);
+            }
+        } catch (IOException e) {
+            throw new CommandFailedException(daemon, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void start(List<String> prefix, ShellCommand daemon) throws IOException {
+        var output = Redirect.appendTo(log.toFile());
+        var builder =
+                new ProcessBuilder(detached(prefix, daemon))
+                        .directory(home.toFile())
+                        .redirectInput(DEV_NULL.toFile())
+                        .redirectOutput(output)
+                        .redirectError(output);
+        builder.environment().keySet().removeIf(DetachedProcess::affectsDaemon);
+        builder.environment().putAll(daemon.environment());
+        var record = pidFile().path();
+        Files.deleteIfExists(record);
+        var process = builder.start();
+        var stat = processes.lookup(process.pid());
+        if (stat.isPresent()) {
+            shell.write(record, PidFile.format(stat.get().identity(), home));
+        }
+    }
+
+    /** The daemon, if running. The PID file in a copied directory belongs to another lab. */
+    public Optional<NodeProcess> process() {
+        var record = pidFile();
+        return record.process()
+                .filter(_ -> !record.isCopied())
+                .filter(it -> processes.runsIn(it.pid(), home, log));
+    }
+
+    private List<String> detached(List<String> prefix, ShellCommand daemon) {
+        var args = new ArrayList<>(detachPrefix());
+        args.addAll(prefix);
+        args.addAll(pidFile().wrap(daemon.args()));
+        return args;
+    }
+
+    /** The best available command prefix for detaching a program from our terminal. */
+    private static List<String> detachPrefix() {
+        return Stream.of(List.of("setsid"), SETSID_IN_PERL, List.of("nohup"))
+                .filter(
+                        prefix ->
+                                HostTools.findMissing(System.getenv(), prefix.getFirst()).isEmpty())
+                .findFirst()
+                .orElse(List.of());
+    }
+
+    /** Whether this variable of the caller's shell would change the daemon's behaviour. */
+    private static boolean affectsDaemon(String variable) {
+        return variable.startsWith("ETCD_") || variable.startsWith("LAB_");
+    }
+
+    private PidFile pidFile() {
+        return new PidFile(home.resolve("pid"));
+    }
+}

@@ -1,0 +1,103 @@
+package turtlelab.drivers.local;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import turtlelab.drivers.api.NodeProcess;
+import turtlelab.drivers.exec.LocalShell;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.local.ProcessIdentity.Stat;
+
+/** This machine's processes: {@code /proc} where there is one, else Java and {@code ps}. */
+final class ProcessTable {
+
+    private static final Pattern RESIDENT = Pattern.compile("\nVmRSS:\\s*(\\d+)");
+
+    private final Path proc;
+
+    ProcessTable(Path proc) {
+        this.proc = proc;
+    }
+
+    private boolean hasProcFs() {
+        return Files.exists(proc.resolve("self/stat"));
+    }
+
+    /** The process that currently has this PID. */
+    Optional<Stat> lookup(long pid) {
+        return hasProcFs() ? readProcStat(pid) : ProcessHandle.of(pid).flatMap(ProcessTable::stat);
+    }
+
+    /** The process with exactly this identity, if it is alive. */
+    Optional<NodeProcess> find(ProcessIdentity identity) {
+        return lookup(identity.pid())
+                .filter(stat -> stat.identity().equals(identity) && stat.isAlive())
+                .flatMap(
+                        stat ->
+                                hasProcFs()
+                                        ? Optional.of(
+                                                new NodeProcess(
+                                                        identity.pid(),
+                                                        stat.isPaused(),
+                                                        residentBytes(identity)))
+                                        : queryPs(identity.pid()));
+    }
+
+    /** Java knows neither whether a process is paused or a zombie, nor its memory. */
+    private static Optional<NodeProcess> queryPs(long pid) {
+        var command =
+                ShellCommand.of("ps", "-o", "state=", "-o", "rss=", "-p", String.valueOf(pid));
+        var fields =
+                new LocalShell(Duration.ofSeconds(10)).run(command).out().strip().split(" +", -1);
+        return fields.length < 2 || fields[0].startsWith("Z")
+                ? Optional.empty()
+                : Optional.of(
+                        new NodeProcess(
+                                pid, fields[0].startsWith("T"), Long.parseLong(fields[1]) * 1024));
+    }
+
+    /**
+     * Whether a process runs in this directory, even if it was moved; a copy does not match. A
+     * starting JVM briefly changes its working directory, so its log file is checked too. True if
+     * the OS does not expose either.
+     */
+    boolean runsIn(long pid, Path folder, Path log) {
+        var process = proc.resolve(String.valueOf(pid));
+        try {
+            return Files.isSameFile(process.resolve("cwd"), folder)
+                    || (Files.exists(log) && Files.isSameFile(process.resolve("fd/1"), log));
+        } catch (IOException _) { // another user's process, or not Linux
+            return true;
+        }
+    }
+
+    private Optional<Stat> readProcStat(long pid) {
+        try {
+            return ProcessIdentity.parse(Files.readString(proc.resolve(pid + "/stat")));
+        } catch (IOException _) { // it does not exist, or has just exited
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<Stat> stat(ProcessHandle process) {
+        return process.info()
+                .startInstant()
+                .map(start -> new ProcessIdentity(process.pid(), start.toEpochMilli()))
+                .map(identity -> new Stat(identity, process.isAlive() ? 'S' : 'Z', 1));
+    }
+
+    private long residentBytes(ProcessIdentity identity) {
+        try {
+            var status = Files.readString(proc.resolve(identity.pid() + "/status"), ISO_8859_1);
+            var size = RESIDENT.matcher(status);
+            return size.find() ? Long.parseLong(size.group(1)) * 1024 : 0;
+        } catch (IOException _) { // it has just exited
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package turtlelab.drivers.machine;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Optional;
+import turtlelab.drivers.api.NodeLocation;
+import turtlelab.drivers.api.NodeProcess;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.api.NodeState;
+import turtlelab.drivers.exec.CommandFailedException;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.exec.Shell;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.exec.ShellOutput;
+import turtlelab.drivers.local.ProcessIdentity;
+
+/**
+ * The systemd unit {@code turtled} on a node's machine, which only labctl starts.
+ *
+ * @param state the lab's state directory, for start-up logs
+ */
+public record SystemdUnit(Path state) {
+    private static final String NAME = "turtled";
+    private static final Path SETTINGS = Path.of("/etc/turtled");
+
+    /** Read by the unit at start-up, before the administrator's settings. */
+    private static final String ENVIRONMENT = "lab.env";
+
+    private static final Path STAMP = SETTINGS.resolve("provisioned");
+    private static final String PROBE_SCRIPT =
+            "pid=$(systemctl show --property=MainPID --value %s)".formatted(NAME)
+                    + " && cat /proc/$pid/stat && grep VmRSS: /proc/$pid/status";
+
+    private static final int NO_SUCH_UNIT = 5;
+    private static final int NO_STAMP = 9;
+
+    /** The location of a node on the machine with this address. */
+    public static NodeLocation location(String address) {
+        return new NodeLocation(
+                address,
+                List.of("localhost"),
+                SETTINGS.resolve("turtled.conf"),
+                Path.of("/var/lib/turtled"),
+                Path.of("/var/log/journal"),
+                STAMP);
+    }
+
+    /**
+     * Starts the unit. Returns when the daemon listens or after one minute, without checking
+     * cluster health. The output, including any failure, is appended to {@code NODE.log} in the
+     * lab's state directory.
+     *
+     * @throws LabException if the unit is missing or does not start
+     */
+    public void launch(NodeSpec node, Shell shell, ShellCommand daemon) {
+        var start =
+                "{ [ -d %2$s ] || mkdir %2$s; } && printf %%s %4$s >%2$s/%3$s || exit;"
+                        + " timeout 60 systemctl start %1$s; end=$?;"
+                        + " [ $end -ne 0 ] || { echo %1$s: started; exit; };"
+                        + " systemctl status --no-pager --lines=20 %1$s;"
+                        + " [ $end -eq 124 ] || exit $end";
+        var environment = ShellCommand.of(daemon.environmentLines()).commandLine();
+        var script = start.formatted(NAME, SETTINGS, ENVIRONMENT, environment);
+        var command = ShellCommand.of("/bin/sh", "-c", script);
+        var output = shell.run(command);
+        append(startLog(node), output);
+        if (output.exitCode() == NO_SUCH_UNIT) {
+            throw new LabException(
+                    LabException.Kind.UNAVAILABLE,
+                    ("the machine %s has no turtled: its image was made without it; run"
+                                    + " bootstrap/install.sh there, or `labctl down` and `up`")
+                            .formatted(node.name()));
+        }
+        if (!output.succeeded()) {
+            throw new CommandFailedException(command, output);
+        }
+    }
+
+    private static void append(Path file, ShellOutput output) {
+        try {
+            Files.createDirectories(file.getParent());
+            Files.writeString(
+                    file,
+                    output.out() + output.err(),
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Deletes a node's start-up log. */
+    public void deleteLog(NodeSpec node) {
+        try {
+            Files.deleteIfExists(startLog(node));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Path startLog(NodeSpec node) {
+        return state.resolve(node.name() + ".log");
+    }
+
+    /** The daemon, if running. */
+    public static Optional<NodeProcess> process(Shell shell) {
+        return parse(shell.run(ShellCommand.of("/bin/sh", "-c", PROBE_SCRIPT)).out());
+    }
+
+    /** Whether the machine is provisioned and its daemon is running. */
+    static NodeState nodeState(Shell shell) {
+        var probe = "[ -e %s ] || exit %d; %s".formatted(STAMP, NO_STAMP, PROBE_SCRIPT);
+        var output = shell.run(ShellCommand.of("/bin/sh", "-c", probe));
+        return new NodeState(output.exitCode() != NO_STAMP, parse(output.out()));
+    }
+
+    /** Parses the daemon's {@code /proc/PID/stat} line and its VmRSS line. */
+    public static Optional<NodeProcess> parse(String probe) {
+        var lines = probe.lines().toList();
+        if (lines.size() != 2) {
+            return Optional.empty(); // MainPID is 0, or the process has just exited
+        }
+        long resident = Long.parseLong(lines.get(1).replaceAll("[^0-9]", "")) * 1024;
+        return ProcessIdentity.parse(lines.getFirst())
+                .filter(ProcessIdentity.Stat::isAlive)
+                .map(it -> new NodeProcess(it.identity().pid(), it.isPaused(), resident));
+    }
+
+    /**
+     * The settings that the daemon was started with, or would start with, as {@code KEY=value}
+     * lines. Its environment comes last, since it overrides the file.
+     */
+    public static String effectiveSettings(Shell shell) {
+        var read =
+                "cat /run/turtled/turtled.conf || cat /etc/turtled/turtled.conf; echo;"
+                        + " pid=$(systemctl show --property=MainPID --value turtled);"
+                        + " tr '\\0' '\\n' </proc/$pid/environ | grep ^ETCD_";
+        return shell.run(ShellCommand.of("/bin/sh", "-c", read)).out();
+    }
+
+    /** The command that writes the last lines of its log. */
+    public static ShellCommand log(int lines, boolean follow) {
+        var read = "journalctl --unit=%s --output=cat --no-pager --lines=%d".formatted(NAME, lines);
+        return ShellCommand.of("/bin/sh", "-c", follow ? read + " --follow" : read);
+    }
+}

@@ -1,0 +1,185 @@
+package turtlelab.drivers.vagrant;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.Deadline;
+import turtlelab.drivers.api.HostTools;
+import turtlelab.drivers.api.MachineLostException;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.CommandFailedException;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.exec.LocalShell;
+import turtlelab.drivers.exec.Shell;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.exec.ShellOutput;
+import turtlelab.drivers.local.PidFile;
+
+/** A wrapper that runs {@code vagrant} in the Vagrantfile's directory. Every call takes seconds. */
+final class VagrantCli {
+
+    private static final int LAST_LINES = 20;
+    private static final Duration EXIT_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+    private final Path state;
+    private final Path folder;
+    private final String program;
+    private final Shell shell = new LocalShell(Duration.ofMinutes(5));
+    private final SshAccess ssh;
+
+    /** Finds the Vagrantfile from the state directory, and the programs from the environment. */
+    VagrantCli(Path state, Map<String, String> environment) {
+        this.state = state;
+        this.program = HostTools.find(environment, "vagrant");
+        this.folder = folderOf(Optional.ofNullable(state.getParent()).orElse(state));
+        this.ssh =
+                new SshAccess(
+                        state,
+                        machines(),
+                        HostTools.find(environment, "ssh"),
+                        this::querySshConfig);
+    }
+
+    /** Where vagrant finds its Vagrantfile: in this folder, or the nearest above that has one. */
+    private static Path folderOf(Path start) {
+        for (var above = start; above != null; above = above.getParent()) {
+            if (Files.exists(above.resolve("Vagrantfile"))) {
+                return above;
+            }
+        }
+        return start;
+    }
+
+    /** How its machines are reached. */
+    SshAccess ssh() {
+        return ssh;
+    }
+
+    /** What is recorded about its machines. */
+    VagrantFolder machines() {
+        return new VagrantFolder(folder);
+    }
+
+    /** Queries one machine: a query for all fails at the first that is not running. */
+    private String querySshConfig(NodeSpec node) {
+        if (machines().variables().isPresent()) {
+            // Our Vagrantfile writes it at boot. A query would contend with a running `vagrant up`.
+            throw new MachineLostException(
+                    "the machine %s does not run: `labctl up` boots it".formatted(node.name()));
+        }
+        var output = shell.run(ShellCommand.of(program, "ssh-config", node.name()).in(folder));
+        if (!output.out().contains("Host ")) {
+            throw new MachineLostException(
+                    "the machine %s does not run: `labctl up` boots it. vagrant says: "
+                                    .formatted(node.name())
+                            + (output.out() + output.err()).strip());
+        }
+        return output.out();
+    }
+
+    /** Whether any machine exists, even one created outside labctl. */
+    boolean hasMachines() {
+        return !machines().machines().isEmpty();
+    }
+
+    /** Boots and provisions these machines, creating the missing ones. */
+    void up(List<NodeSpec> nodes, Consumer<String> progress) {
+        makeFolder();
+        follow(args("up", "--provision", nodes), progress);
+        ssh.clearCache();
+    }
+
+    private void follow(List<String> args, Consumer<String> progress) {
+        var command = ShellCommand.of(pidFile().wrap(args)).in(folder);
+        var last = new ArrayDeque<String>();
+        try {
+            int exit =
+                    shell.follow(
+                            command,
+                            line -> {
+                                progress.accept(line);
+                                last.add(line);
+                                if (last.size() > LAST_LINES) {
+                                    last.remove();
+                                }
+                            });
+            pidFile().delete();
+            if (exit != 0) {
+                throw new CommandFailedException(
+                        ShellCommand.of(args), new ShellOutput(exit, String.join("\n", last), ""));
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw interrupted();
+        }
+    }
+
+    private static LabException interrupted() {
+        return new LabException(
+                LabException.Kind.UNAVAILABLE,
+                "interrupted: `labctl up` resumes, `labctl down` removes what was created");
+    }
+
+    /**
+     * Removes these machines with their disks. First stops a vagrant process left by a killed
+     * labctl: it would keep creating machines, and holds their locks.
+     */
+    void destroy(List<NodeSpec> nodes) {
+        stopOrphan();
+        nodes.forEach(ssh::disconnect);
+        if (hasMachines()) {
+            shell.expect(ShellCommand.of(args("destroy", "--force", nodes)).in(folder));
+        }
+        ssh.clearCache();
+    }
+
+    private void stopOrphan() {
+        for (var signal : List.of("TERM", "KILL")) { // on SIGTERM it cleans up
+            var left = pidFile().process();
+            if (left.isPresent()) {
+                shell.run(ShellCommand.of("kill", "-" + signal, "" + left.get().pid()));
+                awaitExit();
+            }
+        }
+        pidFile().delete();
+    }
+
+    private void awaitExit() {
+        try {
+            Deadline.in(EXIT_TIMEOUT, Clock.SYSTEM)
+                    .await(POLL_INTERVAL, () -> pidFile().process().isEmpty());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw interrupted();
+        }
+    }
+
+    /** The PID file of the current or latest {@code vagrant up}. */
+    private PidFile pidFile() {
+        return new PidFile(state.resolve("vagrant.pid"));
+    }
+
+    private List<String> args(String subcommand, String flag, List<NodeSpec> nodes) {
+        var args = new ArrayList<>(List.of(program, subcommand, flag));
+        nodes.forEach(node -> args.add(node.name()));
+        return args;
+    }
+
+    private void makeFolder() {
+        try {
+            Files.createDirectories(state);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

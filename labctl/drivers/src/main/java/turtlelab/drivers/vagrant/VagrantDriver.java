@@ -1,0 +1,104 @@
+package turtlelab.drivers.vagrant;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import turtlelab.drivers.api.MachineLostException;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.machine.MachineDriver;
+import turtlelab.drivers.machine.SystemdUnit;
+
+/**
+ * A driver that runs nodes as virtual machines, defined and provisioned by the Vagrantfile next to
+ * {@code lab.yaml}. The daemon is the systemd unit {@code turtled}, which only labctl starts.
+ * Machines created by a plain {@code vagrant up} are adopted.
+ */
+public final class VagrantDriver implements MachineDriver {
+
+    public static final String NAME = "vagrant";
+
+    /** The first adapter's address under VirtualBox's NAT, where forwarded ports arrive. */
+    private static final String VIRTUALBOX_NAT_ADDRESS = "10.0.2.15";
+
+    /** Used inside a guest, where no {@code .vagrant} names the provider. */
+    private final String guestProvider;
+
+    private final SystemdUnit unit;
+    private final VagrantCli vagrant;
+
+    /** Creates the driver for the Vagrantfile next to this state directory. */
+    public VagrantDriver(Path state) {
+        this(state, System.getenv());
+    }
+
+    /** Takes its programs from the given environment. */
+    VagrantDriver(Path state, Map<String, String> environment) {
+        var folder = state.toAbsolutePath().normalize();
+        this.guestProvider = environment.getOrDefault("LAB_PROVIDER", "");
+        this.unit = new SystemdUnit(folder);
+        this.vagrant = new VagrantCli(folder, environment);
+    }
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public SystemdUnit unit() {
+        return unit;
+    }
+
+    @Override
+    public boolean hasExternalNodes() {
+        return vagrant.hasMachines();
+    }
+
+    /** Skips a machine that lacks only its settings: booting again takes minutes. */
+    @Override
+    public void create(List<NodeSpec> nodes, Consumer<String> progress) {
+        var missing = nodes.stream().filter(node -> !isBootstrapped(node)).toList();
+        if (!missing.isEmpty()) {
+            vagrant.up(missing, progress);
+        }
+    }
+
+    /** Whether {@code bootstrap/} has set up the machine's programs, host names and address. */
+    private boolean isBootstrapped(NodeSpec node) {
+        var probe =
+                "test -x /usr/bin/turtled && grep -q ' %s # turtlelab$' /etc/hosts"
+                        + " && ip -o -4 addr | grep -q ' inet %s/'";
+        var command = ShellCommand.of("/bin/sh", "-c", probe.formatted(node.name(), node.vm()));
+        try {
+            return vagrant.hasMachines() && shell(node).run(command).succeeded();
+        } catch (MachineLostException _) {
+            return false;
+        }
+    }
+
+    @Override
+    public void destroy(List<NodeSpec> nodes) {
+        vagrant.destroy(nodes);
+        nodes.forEach(unit::deleteLog);
+    }
+
+    @Override
+    public List<String> sshArgs(NodeSpec node) {
+        return vagrant.ssh().args(node);
+    }
+
+    @Override
+    public String endpoint(NodeSpec node, int port) {
+        return vagrant.ssh().endpoint(node, port);
+    }
+
+    @Override
+    public Optional<String> natAddress(NodeSpec node) {
+        return vagrant.machines().provider().orElse(guestProvider).equals("virtualbox")
+                ? Optional.of(VIRTUALBOX_NAT_ADDRESS)
+                : Optional.empty();
+    }
+}

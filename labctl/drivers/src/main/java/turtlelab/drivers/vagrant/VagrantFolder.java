@@ -1,0 +1,81 @@
+package turtlelab.drivers.vagrant;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import turtlelab.common.base.Json;
+import turtlelab.drivers.api.NodeSpec;
+
+/**
+ * The folder {@code .vagrant}: what Vagrant and our Vagrantfile record about machines. Reading it
+ * takes no time, while any call of {@code vagrant} takes seconds.
+ *
+ * @param project the folder of the Vagrantfile
+ */
+public record VagrantFolder(Path project) {
+
+    static final String SSH_CONFIG = "ssh-config";
+
+    /** Whether our Vagrantfile has machines here. Those of any other are not ours to touch. */
+    public boolean hasLab() {
+        return machines().stream()
+                .anyMatch(
+                        it ->
+                                Files.exists(variablesFile())
+                                        || Files.exists(it.resolve(SSH_CONFIG)));
+    }
+
+    /** {@code TURTLES} and {@code LAB_NET} as the existing machines were created with them. */
+    public Optional<Map<String, String>> variables() {
+        return hasLab() ? read(variablesFile()) : Optional.empty();
+    }
+
+    /** The provider of the existing machines. */
+    public Optional<String> provider() {
+        return machines().stream().findFirst().map(it -> String.valueOf(it.getFileName()));
+    }
+
+    /** {@code HOST:PORT} at which this host reaches a port of a VirtualBox machine. */
+    Optional<String> endpoint(NodeSpec node, int port) {
+        return machine(node)
+                .flatMap(it -> read(it.resolve("endpoints.json")))
+                .map(it -> it.get(String.valueOf(port)));
+    }
+
+    /** The folder of this node's machine, while that exists. */
+    Optional<Path> machine(NodeSpec node) {
+        return machines().stream()
+                .filter(it -> it.resolveSibling("").endsWith(node.name()))
+                .findFirst();
+    }
+
+    /** The folders {@code NAME/PROVIDER}; that of a destroyed machine has no {@code id}. */
+    List<Path> machines() {
+        try (var folders = Files.walk(project.resolve(".vagrant/machines"), 2)) {
+            return folders.filter(it -> Files.isRegularFile(it.resolve("id"))).toList();
+        } catch (IOException _) { // there is no such folder
+            return List.of();
+        }
+    }
+
+    private Path variablesFile() {
+        return project.resolve(".vagrant/turtlelab.json");
+    }
+
+    private static Optional<Map<String, String>> read(Path file) {
+        try {
+            return Optional.of(
+                    Json.read(Files.readString(file))
+                            .propertyStream()
+                            .collect(
+                                    Collectors.toMap(
+                                            Map.Entry::getKey, it -> it.getValue().asText())));
+        } catch (IOException _) { // an older Vagrantfile did not write it
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,230 @@
+package turtlelab.etcdctl.client;
+
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ChannelCredentials;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
+import io.grpc.Deadline;
+import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.ChannelOption;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
+import java.net.SocketException;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import javax.net.ssl.SSLHandshakeException;
+import turtlelab.common.base.SocketUrl;
+
+/**
+ * A v3 gRPC client that tries its endpoints in order. A write fails over only if it cannot have
+ * been applied. If no endpoint responds, they are resolved again. Not thread-safe.
+ */
+public final class GrpcCluster implements AutoCloseable {
+
+    /** Held, because the JDK forgets the level of a logger that nobody holds. */
+    private static final List<Logger> LIBRARIES =
+            List.of(Logger.getLogger("io.grpc"), Logger.getLogger("io.netty"));
+
+    static {
+        LIBRARIES.forEach(it -> it.setLevel(Level.SEVERE));
+    }
+
+    /** How long to wait for a handshake before trying the next endpoint. */
+    private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(1);
+
+    private EndpointResolver resolver;
+    private final GrpcTimeouts timeouts;
+    private final CtlCredentials ctlCredentials;
+    private final Map<String, ManagedChannel> channels = new HashMap<>();
+
+    /**
+     * Creates a client that connects lazily.
+     *
+     * @param endpoints {@code host:port} or URLs
+     */
+    public GrpcCluster(List<String> endpoints, GrpcTimeouts timeouts) {
+        this(EndpointResolver.fixed(endpoints), timeouts, CtlCredentials.OPEN);
+    }
+
+    /** A cluster whose endpoints may change. */
+    public GrpcCluster(
+            EndpointResolver resolver, GrpcTimeouts timeouts, CtlCredentials ctlCredentials) {
+        this.ctlCredentials = ctlCredentials;
+        this.resolver = resolver;
+        this.timeouts = timeouts;
+    }
+
+    public List<String> endpoints() {
+        return resolver.known();
+    }
+
+    public CtlCredentials access() {
+        return ctlCredentials;
+    }
+
+    /** Makes a call that is safe to retry. */
+    public <T> T read(Function<Channel, T> call) throws GrpcCallException {
+        return invoke(call, true);
+    }
+
+    /** Makes a call that must not be applied twice. */
+    public <T> T write(Function<Channel, T> call) throws GrpcCallException {
+        return invoke(call, false);
+    }
+
+    /** Calls this endpoint only. */
+    public <T> T callEndpoint(String endpoint, Function<Channel, T> call) throws GrpcCallException {
+        return invoke(endpoint, call, deadline(timeouts.call()));
+    }
+
+    private <T> T invoke(Function<Channel, T> call, boolean idempotent) throws GrpcCallException {
+        var deadline = deadline(timeouts.call());
+        var failure = new GrpcCallException("", Status.UNAVAILABLE, false);
+        var rounds = List.<Supplier<List<String>>>of(this::endpoints, this::newEndpoints);
+        for (var round : rounds) {
+            var waiting = new ArrayDeque<>(round.get());
+            while (!waiting.isEmpty()) {
+                var endpoint = waiting.remove();
+                if (isStalled(endpoint, deadline)) {
+                    waiting.add(endpoint); // slow or paused: try it again later
+                    continue;
+                }
+                try {
+                    return invoke(endpoint, call, deadline);
+                } catch (GrpcCallException e) {
+                    failure = e;
+                    boolean canFailOver = e.isUnavailable() && !deadline.isExpired();
+                    if (!canFailOver || (e.wasSent() && !idempotent)) throw e;
+                }
+            }
+        }
+        throw failure;
+    }
+
+    /** False once the deadline has expired, so that the call itself reports the timeout. */
+    private boolean isStalled(String endpoint, Deadline deadline) {
+        try {
+            var channel = channels.computeIfAbsent(endpoint, this::open);
+            var limit = deadline(HANDSHAKE_TIMEOUT).minimum(deadline);
+            return StalledEndpointDetector.isStalled(limit, channel) && !deadline.isExpired();
+        } catch (StatusRuntimeException _) { // an unknown host, which the call reports
+            return false;
+        }
+    }
+
+    /** Resolves the endpoints again and returns the new ones. */
+    private List<String> newEndpoints() {
+        var before = endpoints();
+        resolver = resolver.refresh();
+        return endpoints().stream().filter(it -> !before.contains(it)).toList();
+    }
+
+    private <T> T invoke(String endpoint, Function<Channel, T> call, Deadline deadline)
+            throws GrpcCallException {
+        try {
+            var channel = channels.computeIfAbsent(endpoint, this::open);
+            var limited = ClientInterceptors.intercept(channel, until(deadline));
+            var login = ctlCredentials.login();
+            return login.isPresent() ? login.get().call(limited, call) : call.apply(limited);
+        } catch (StatusRuntimeException e) {
+            throw new GrpcCallException(endpoint, e.getStatus(), !isNotConnected(e));
+        }
+    }
+
+    private static boolean isNotConnected(Throwable failure) {
+        for (var cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof ConnectException
+                    || cause instanceof UnknownHostException
+                    || cause instanceof NoRouteToHostException
+                    || cause instanceof SSLHandshakeException
+                    || isClosedSocketFile(cause)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Java has no exceptions of their own for a socket's file that is missing or forbidden. */
+    private static boolean isClosedSocketFile(Throwable failure) {
+        var text = String.valueOf(failure.getMessage());
+        return failure instanceof SocketException
+                && (text.startsWith("No such file") || text.startsWith("Permission denied"));
+    }
+
+    private ManagedChannel open(String endpoint) {
+        var credentials = ctlCredentials.credentials(endpoint);
+        var builder =
+                SocketUrl.parse(endpoint)
+                        .map(url -> UnixGrpcChannels.to(url, credentials))
+                        .orElseGet(() -> tcpChannel(address(endpoint), credentials))
+                        .directExecutor()
+                        .maxInboundMessageSize(Integer.MAX_VALUE)
+                        .withOption(
+                                ChannelOption.CONNECT_TIMEOUT_MILLIS,
+                                (int) timeouts.dial().toMillis());
+        if (timeouts.keepalive().isPositive()) {
+            builder.keepAliveTime(timeouts.keepalive().toNanos(), TimeUnit.NANOSECONDS);
+        }
+        if (timeouts.keepaliveTimeout().isPositive()) {
+            builder.keepAliveTimeout(timeouts.keepaliveTimeout().toNanos(), TimeUnit.NANOSECONDS);
+        }
+        return builder.build();
+    }
+
+    /** gRPC rejects an address whose name has an underscore, but accepts it as an authority. */
+    private static NettyChannelBuilder tcpChannel(
+            InetSocketAddress address, ChannelCredentials credentials) {
+        var host = address.getHostString();
+        if (!host.contains("_")) {
+            return NettyChannelBuilder.forAddress(address, credentials);
+        }
+        if (address.isUnresolved()) {
+            throw Status.UNAVAILABLE.withCause(new UnknownHostException(host)).asRuntimeException();
+        }
+        var numeric =
+                new InetSocketAddress(address.getAddress().getHostAddress(), address.getPort());
+        return NettyChannelBuilder.forAddress(numeric, credentials).overrideAuthority(host);
+    }
+
+    private static InetSocketAddress address(String endpoint) {
+        var authority = endpoint.replaceFirst("^\\w+://", "").replaceFirst("/.*$", "");
+        int colon = authority.lastIndexOf(':');
+        var host = authority.substring(0, colon).replaceAll("[\\[\\]]", "");
+        return new InetSocketAddress(host, Integer.parseInt(authority.substring(colon + 1)));
+    }
+
+    private static Deadline deadline(Duration limit) {
+        return Deadline.after(limit.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    private static ClientInterceptor until(Deadline deadline) {
+        return new ClientInterceptor() {
+            @Override
+            public <Q, A> ClientCall<Q, A> interceptCall(
+                    MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+                return next.newCall(method, options.withDeadline(deadline));
+            }
+        };
+    }
+
+    @Override
+    public void close() {
+        channels.values().forEach(ManagedChannel::shutdownNow);
+    }
+}

@@ -1,0 +1,16 @@
+package turtlelab.etcdctl.client;
+
+/** A factory for commands that need several clients at once; the caller closes each. */
+public interface GrpcClusterFactory {
+
+    /** Creates a client with the command timeout on each call. */
+    GrpcCluster withTimeout();
+
+    /** Creates a client without a call timeout. */
+    GrpcCluster withoutTimeout();
+
+    /** The clients' credentials. */
+    default CtlCredentials ctlCredentials() {
+        return CtlCredentials.OPEN;
+    }
+}

@@ -1,0 +1,5 @@
+/** Architecture tests. */
+@NullMarked
+package turtlelab.etcdctl.architecture;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,2 @@
+/** Tests of the client against fakes and against the real etcdctl. */
+package turtlelab.etcdctl;

@@ -1,0 +1,102 @@
+package turtlelab.labctl.aot;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import turtlelab.classroom.web.PageServer;
+import turtlelab.common.base.SimpleHttp;
+import turtlelab.common.tls.Tls;
+import turtlelab.drivers.exec.FileTree;
+import turtlelab.labctl.cli.Labctl;
+import turtlelab.labctl.client.NodeClient;
+import turtlelab.labctl.client.NodeResult;
+
+/**
+ * The training run that executes the most common commands in a temporary folder. The classes it
+ * loads go into the AOT cache that the launcher passes to every later start. Only speed depends on
+ * it.
+ */
+public final class LabctlAotTraining {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    private final Labctl labctl;
+
+    private LabctlAotTraining(Path folder) {
+        // None of the user's variables: they may name a seat, a real cluster or a login.
+        var environment = Map.of("HOME", folder.toString(), "PATH", "/usr/bin:/bin");
+        labctl = new Labctl(Labctl.session(environment, folder));
+    }
+
+    /** Exits the JVM, with status 0 if every command succeeded. */
+    public static void main(String[] args) throws IOException {
+        var folder = Files.createTempDirectory("labctl-rehearsal");
+        int exit = 1;
+        try {
+            train(folder);
+            exit = 0;
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            System.err.println("AOT training failed: " + e);
+        } finally {
+            FileTree.remove(folder);
+        }
+        System.exit(exit); // threads of libraries may still be running
+    }
+
+    static void train(Path folder) throws IOException, InterruptedException {
+        var training = new LabctlAotTraining(folder);
+        training.run("init", "config turtle1", "help up", "certs create", "certs show");
+        training.run("view --no-open --port 0 --for 300ms");
+        fetchPage();
+        training.trainV3();
+        training.trainHttp(folder);
+    }
+
+    private static void fetchPage() throws IOException {
+        var anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        try (var pageServer = PageServer.start(anyPort, "page", _ -> {})) {
+            SimpleHttp.send(SimpleHttp.Request.get(pageServer.origin() + "/"), TIMEOUT);
+        }
+    }
+
+    private void trainV3() throws IOException, InterruptedException {
+        try (var node = GrpcStubServer.start()) {
+            var ctl = "ctl --dial-timeout=60s --command-timeout=60s --endpoints=" + node.url();
+            run(ctl + " put key value", ctl + " get key -w json", ctl + " member list -w table");
+        }
+    }
+
+    private void trainHttp(Path folder) throws IOException {
+        try (var plain = HttpStubServer.plain();
+                var secured = HttpStubServer.secured(folder)) {
+            run("ctl --timeout=60s --total-timeout=60s --endpoints=" + plain.url() + " set k v");
+            probe(plain.url(), Tls.NONE);
+            probe(secured.url(), secured.tls());
+        }
+    }
+
+    /** Sends the requests that `up` and `status` send to a node. */
+    private static void probe(String url, Tls tls) throws IOException {
+        try (var http = NodeClient.transport(tls)) {
+            var node = new NodeClient(http, url, TIMEOUT);
+            for (var response : List.of(node.health(), node.status(), node.members())) {
+                if (response instanceof NodeResult.Failure<?>(var why)) {
+                    throw new IOException(why);
+                }
+            }
+        }
+    }
+
+    private void run(String... lines) throws IOException {
+        for (var line : lines) {
+            int exit = labctl.run(line.split(" ", -1));
+            if (exit != 0) {
+                throw new IOException("`labctl %s` exited with status %d".formatted(line, exit));
+            }
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package turtlelab.labctl.bench.workload;
+
+import io.grpc.ManagedChannel;
+import io.grpc.netty.NettyChannelBuilder;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import turtlelab.etcdctl.client.CtlCredentials;
+
+/** A few gRPC connections, spread over nodes in the order given. */
+public final class BenchConnections implements AutoCloseable {
+
+    private static final long CLOSE_TIMEOUT_SECONDS = 5;
+
+    private final List<ManagedChannel> channels;
+
+    private BenchConnections(List<ManagedChannel> channels) {
+        this.channels = List.copyOf(channels);
+    }
+
+    /** Opens connections to the URLs, round-robin. */
+    public static BenchConnections open(BenchTargets targets, int count) {
+        var clientUrls = targets.urls();
+        var ctlCredentials = new CtlCredentials(targets.tls(), false, Optional.empty());
+        var channels = new ArrayList<ManagedChannel>();
+        for (int i = 0; i < count; i++) {
+            channels.add(
+                    channel(URI.create(clientUrls.get(i % clientUrls.size())), ctlCredentials));
+        }
+        return new BenchConnections(channels);
+    }
+
+    private static ManagedChannel channel(URI url, CtlCredentials ctlCredentials) {
+        return NettyChannelBuilder.forAddress(
+                        url.getHost(), url.getPort(), ctlCredentials.credentials(url.toString()))
+                .directExecutor()
+                .build();
+    }
+
+    /** The connection of the n-th client. */
+    public ManagedChannel of(int client) {
+        return channels.get(client % channels.size());
+    }
+
+    @Override
+    public void close() {
+        channels.forEach(ManagedChannel::shutdownNow);
+        for (var channel : channels) {
+            try {
+                channel.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                return;
+            }
+        }
+    }
+}

@@ -1,0 +1,17 @@
+package turtlelab.labctl.bench.workload;
+
+import java.time.Duration;
+
+/** A workload to be measured. */
+public interface BenchWorkload {
+
+    /** The name in the report. */
+    String name();
+
+    /**
+     * Runs the workload for this duration.
+     *
+     * @param targets the nodes, the leader first
+     */
+    LoadResult run(BenchTargets targets, Duration length) throws InterruptedException;
+}

@@ -1,0 +1,5 @@
+/** Benchmark workloads, with their throughput and latency measurement. */
+@NullMarked
+package turtlelab.labctl.bench.workload;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,93 @@
+package turtlelab.labctl.cli.lifecycle;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.NodeCountOption;
+import turtlelab.labctl.lab.BootstrapConfig;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.NodeConf;
+import turtlelab.labctl.setting.SettingsFormatter;
+
+/** {@code labctl config}. */
+@Command(
+        name = "config",
+        header = "Print the settings file of a node, or of all.",
+        description =
+                "Prints the file as it is on the node or, if the lab does not exist, as it would"
+                        + " be.",
+        footer = {
+            "%nExamples:",
+            "  labctl config",
+            "  labctl config turtle1",
+            "  labctl config turtle1 --format yaml >turtle1.yaml"
+        })
+public final class ConfigCommand implements Callable<Integer> {
+
+    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin private final NodeCountOption count = new NodeCountOption();
+
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "NODE",
+            description = "The nodes to show (default: all).")
+    private List<String> names = List.of();
+
+    @Option(
+            names = "--format",
+            paramLabel = "FORMAT",
+            description = "To start the node by hand, on turtled or etcd: yaml, env or flags.")
+    private @Nullable Format format;
+
+    /** The three ways in which etcd takes its settings. */
+    enum Format {
+        YAML,
+        ENV,
+        FLAGS
+    }
+
+    @Override
+    public Integer call() {
+        var existing = options.find();
+        var lab = existing.orElseGet(() -> options.planned(count.value()));
+        var nodes =
+                names.isEmpty()
+                        ? lab.lab().nodes()
+                        : names.stream().map(lab.lab()::node).distinct().toList();
+        var out = options.session().streams().out();
+        for (var node : nodes) {
+            out.print(nodes.size() == 1 ? "" : "# " + node.name() + System.lineSeparator());
+            out.print(text(conf(lab, node, existing)));
+        }
+        return ExitCodes.OK;
+    }
+
+    private String text(NodeConf conf) {
+        return switch (format) {
+            case null -> conf.render();
+            case ENV -> conf.forEtcd().render();
+            case YAML -> SettingsFormatter.yaml(conf.forEtcd().settings());
+            case FLAGS -> SettingsFormatter.flags(conf.forEtcd().settings());
+        };
+    }
+
+    private static NodeConf conf(LiveLab lab, NodeSpec node, Optional<LiveLab> existing) {
+        return existing.filter(it -> it.isProvisioned(node))
+                .map(it -> it.conf(node))
+                .orElseGet(
+                        () ->
+                                NodeConf.of(
+                                        lab.lab(),
+                                        lab.driver(),
+                                        node,
+                                        BootstrapConfig.newCluster(lab.lab(), lab.driver())));
+    }
+}

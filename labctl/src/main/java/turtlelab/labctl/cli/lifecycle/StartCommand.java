@@ -1,0 +1,44 @@
+package turtlelab.labctl.cli.lifecycle;
+
+import java.time.Duration;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.action.ForceNewCluster;
+import turtlelab.labctl.lab.action.StartAction;
+import turtlelab.labctl.render.ProgressReporter;
+
+/** {@code labctl start}. */
+@Command(
+        name = "start",
+        header = "Start nodes, all at once, and wait until they are healthy.",
+        description =
+                "Refuses while any node of the lab is not provisioned. Running nodes are left"
+                    + " alone. On timeout it fails with the reason and the location of the logs.",
+        footer = {"%nExamples:", "  labctl start", "  labctl start turtle2 turtle3 --timeout 30"})
+public final class StartCommand extends NodeLifecycleCommand {
+
+    @Option(
+            names = "--force-new-cluster",
+            description =
+                    "After permanent quorum loss: start the one named node as a single-member"
+                            + " cluster, with its data. Applies to this start only.")
+    private boolean forceNewCluster;
+
+    public StartCommand() {
+        super("Started nodes keep running: `labctl start` continues, `labctl status` shows them.");
+    }
+
+    @Override
+    void act(LiveLab lab, List<NodeSpec> nodes, ProgressReporter progress, Duration limit)
+            throws InterruptedException {
+        if (forceNewCluster) {
+            new ForceNewCluster(lab, progress, limit).run(nodes);
+        } else {
+            new StartAction(lab, progress, limit).run(nodes);
+        }
+        print("endpoints: " + lab.endpoints());
+    }
+}

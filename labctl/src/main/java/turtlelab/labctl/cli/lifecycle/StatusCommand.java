@@ -1,0 +1,89 @@
+package turtlelab.labctl.cli.lifecycle;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import turtlelab.common.labclock.ClockSpeed;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.FaultPrinter;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.NodeArguments;
+import turtlelab.labctl.cli.support.StatusPrinter;
+import turtlelab.labctl.incident.IncidentStore;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.slowmotion.SlowMotionMessages;
+
+/** {@code labctl status}. */
+@Command(
+        name = "status",
+        header = "Show each node: role, term, indexes, health, process.",
+        description = "Exits with 0 when all members are healthy, else with 5.",
+        footer = {
+            "%nExamples:",
+            "  labctl status",
+            "  labctl status --watch",
+            "  labctl status --json"
+        })
+public final class StatusCommand implements Callable<Integer> {
+
+    private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(1);
+    private static final String CLEAR = "\033[H\033[2J";
+
+    @Mixin private final LabOptions options = new LabOptions();
+
+    @Option(names = "--json", description = "Print JSON.")
+    private boolean json;
+
+    @Option(names = "--watch", description = "Refresh every second, until Ctrl-C.")
+    private boolean watch;
+
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "NODE",
+            description = "The nodes to show (default: all).")
+    private List<String> names = List.of();
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var lab = options.existing();
+        var nodes = NodeArguments.named(lab, names);
+        while (true) {
+            var status = LabStatus.probe(lab, nodes);
+            print(lab, status);
+            if (!watch || options.session().streams().out().checkError()) {
+                return status.allMembersHealthy() ? ExitCodes.OK : ExitCodes.UNHEALTHY;
+            }
+            lab.time().pause(REFRESH_INTERVAL);
+        }
+    }
+
+    private void print(LiveLab lab, LabStatus status) {
+        var out = options.session().streams().out();
+        var terminal = options.session().terminal();
+        if (json) {
+            out.println(StatusPrinter.json(lab, status));
+            return;
+        }
+        if (watch && terminal.live()) {
+            out.print(CLEAR);
+        }
+        StatusPrinter.table(status, terminal).forEach(out::println);
+        out.print(StatusPrinter.settings(lab, status));
+        FaultPrinter.lines(lab).forEach(out::println);
+        var clockSpeed = lab.faultDaemon().pace();
+        if (clockSpeed != ClockSpeed.FULL) {
+            out.println(
+                    SlowMotionMessages.headline(clockSpeed) + " `labctl time normal` ends that.");
+        }
+        if (!new IncidentStore(lab.folder())
+                .isOpenInThisLab()) { // in an incident the learner finds the fix
+            out.print(StatusPrinter.noSpaceAdvice(status));
+        }
+        out.flush();
+    }
+}

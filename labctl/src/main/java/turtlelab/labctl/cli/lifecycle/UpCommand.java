@@ -1,0 +1,181 @@
+package turtlelab.labctl.cli.lifecycle;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import turtlelab.common.tls.CertificateIssuer;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.cert.CertSubject;
+import turtlelab.labctl.cli.support.ClientVariables;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.FaultPrinter;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.NodeCountOption;
+import turtlelab.labctl.cli.support.SetOptions;
+import turtlelab.labctl.cli.support.StatusPrinter;
+import turtlelab.labctl.cli.support.TimeoutOption;
+import turtlelab.labctl.fault.FaultStore;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.RelayMode;
+import turtlelab.labctl.lab.action.RestoreAction;
+import turtlelab.labctl.lab.action.UpAction;
+import turtlelab.labctl.lab.status.LabStatus;
+
+/** {@code labctl up}. */
+@Command(
+        name = "up",
+        header = "Create, provision and start the lab, and wait until it is healthy.",
+        description =
+                "Creates what is missing and starts what is not running, so it is safe to repeat"
+                        + " and also heals a lab in which nodes were killed or stopped. No daemon"
+                        + " starts before all nodes are provisioned. Fails with the reason when the"
+                        + " cluster is not healthy in time.",
+        footer = {
+            "%nExamples:",
+            "  labctl up                          three nodes running turtled",
+            "  labctl up 5 --engine etcd          five nodes running the real etcd",
+            "  labctl up --from backup.db         with the data of a snapshot",
+            "  labctl up --set quota-backend-bytes=16M"
+        })
+public final class UpCommand implements Callable<Integer> {
+
+    private static final String INTERRUPT_HINT =
+            "Progress is recorded: `labctl up` continues, `labctl down` removes the lab.";
+
+    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin private final NodeCountOption count = new NodeCountOption();
+    @Mixin private final SetOptions set = new SetOptions();
+    @Mixin private final TimeoutOption timeout = new TimeoutOption();
+
+    @Parameters(arity = "0..1", paramLabel = "N", description = "The same as --nodes N.")
+    private String nodes = "";
+
+    @Option(
+            names = "--relay",
+            paramLabel = "TRAFFIC",
+            description =
+                    "The traffic to route through the lab's relay, which network faults need:"
+                            + " ${COMPLETION-CANDIDATES} (default: peers). Takes effect at a node's"
+                            + " next start.")
+    private @Nullable RelayMode relay;
+
+    @Option(
+            names = "--tls",
+            description =
+                    "Create certificates, and require mutual TLS on all ports: see `labctl certs`.")
+    private boolean tls;
+
+    @Option(
+            names = "--from",
+            paramLabel = "FILE",
+            description =
+                    "Begin a new lab with the data of a snapshot, of turtled or of etcd 3.4 to 3.6,"
+                            + " or of a stopped etcd's member/snap/db.")
+    private @Nullable Path from;
+
+    @Option(names = "--json", description = "Print the nodes as JSON.")
+    private boolean json;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (tls) {
+            CertificateIssuer.warmUp();
+        }
+        var lab = set.toCreate(secured(options.toCreate(count.or(nodes))));
+        var session = options.session();
+        try (var progress = session.progress(INTERRUPT_HINT)) {
+            SetOptions.warnings(lab.lab(), session.environment()).forEach(progress::note);
+            new FaultStore(lab.faultDaemon())
+                    .effective().faults().stream()
+                            .filter(it -> !it.hidden())
+                            .forEach(
+                                    it ->
+                                            progress.note(
+                                                    FaultPrinter.line(it, FaultStore.now())
+                                                            + ": see `labctl fault heal`"));
+            if (from != null) {
+                new RestoreAction(lab, progress).from(session.folder().resolve(from));
+            }
+            new UpAction(lab, progress, timeout.limit(lab))
+                    .run(
+                            Optional.ofNullable(relay)
+                                    .or(lab.faultDaemon()::relayMode)
+                                    .orElse(RelayMode.PEERS));
+        }
+        var status = LabStatus.settled(lab, timeout.limit(lab));
+        var out = session.streams().out();
+        if (json) {
+            out.println(StatusPrinter.json(lab, status));
+        } else {
+            out.print(welcome(lab, status));
+        }
+        return ExitCodes.OK;
+    }
+
+    private LiveLab secured(LiveLab lab) {
+        if (!tls || lab.lab().tls()) {
+            return lab;
+        }
+        if (lab.folder().isRecorded()) {
+            throw LabOptions.conflict("plain HTTP");
+        }
+        return lab.withLab(lab.lab().withTls(true));
+    }
+
+    private static String firstCommand(LiveLab lab) {
+        var first = lab.lab().nodes().getFirst();
+        if (!lab.lab().tls() && !lab.endpoint(first).equals(lab.urls(first).client())) {
+            return "labctl ctl cluster-health"; // etcdctl would dial the advertised URLs
+        }
+        return lab.lab().tls()
+                ? String.join("\n  ", ClientVariables.exports(lab, CertSubject.ROOT))
+                        + "\n  etcdctl endpoint health"
+                : "ETCDCTL_API=2 etcdctl --endpoints %s cluster-health"
+                        .formatted(lab.endpoint(first));
+    }
+
+    private static LabException leaderless() {
+        return new LabException(
+                LabException.Kind.UNHEALTHY,
+                "all nodes are running, but there is no leader: try `labctl status`, `labctl"
+                        + " doctor`");
+    }
+
+    private static String welcome(LiveLab lab, LabStatus status) {
+
+        var members = status.members().stream().map(it -> it.node().name()).toList();
+        var leader = status.leader().orElseThrow(UpCommand::leaderless).node().name();
+        var noSpace = StatusPrinter.noSpaceAdvice(status);
+        return """
+        %s: %s %s %s, %s leads.
+        endpoints: %s
+        %s%s%s
+
+        Try next:%s
+          %s
+          labctl status
+          labctl kill leader      (then look again; `labctl up` heals it)
+          labctl down             (removes everything)
+        """
+                .formatted(
+                        noSpace.isEmpty() ? "The cluster is healthy" : "The cluster runs",
+                        String.join(", ", members),
+                        members.size() == 1 ? "runs" : "run",
+                        lab.lab().engine(),
+                        leader,
+                        lab.endpoints(),
+                        StatusPrinter.settings(lab, status),
+                        noSpace,
+                        lab.lab().tls()
+                                ? "All ports require a certificate of this lab: see `labctl certs"
+                                        + " show`."
+                                : "Plain HTTP, no passwords: an insecure lab, on purpose.",
+                        lab.folder().seat().map(it -> "\n  export LAB_SEAT=" + it).orElse(""),
+                        firstCommand(lab));
+    }
+}

@@ -1,0 +1,145 @@
+package turtlelab.labctl.cli.membership;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.Json;
+import turtlelab.common.client.GatewayCluster;
+import turtlelab.common.client.GatewayException;
+import turtlelab.common.client.LivenessProbe;
+import turtlelab.common.client.MembershipStatus;
+import turtlelab.common.quorum.QuorumVerdict;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.NodeArguments;
+import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.quorum.QuorumCalculation;
+import turtlelab.labctl.quorum.QuorumWhatIf;
+
+/** {@code labctl what-if}. */
+@Command(
+        name = "what-if",
+        header = "Show what an action would do to the live cluster (a dry run).",
+        description =
+                "Probes every member and consults the quorum guard. Exits with 2 when the cluster"
+                        + " would lose its quorum.",
+        footer = {
+            "%nExamples:",
+            "  labctl what-if kill turtle2",
+            "  labctl what-if kill leader turtle3",
+            "  labctl what-if remove turtle1",
+            "  labctl what-if add --learner"
+        })
+public final class WhatIfCommand implements Callable<Integer> {
+
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
+
+    /** The action to evaluate. */
+    enum Action {
+        kill,
+        stop,
+        pause,
+        remove,
+        add
+    }
+
+    @Mixin private final LabOptions options = new LabOptions();
+
+    @Parameters(index = "0", paramLabel = "ACTION", description = "${COMPLETION-CANDIDATES}.")
+    private Action action = Action.kill;
+
+    @Parameters(
+            index = "1..*",
+            arity = "0..*",
+            paramLabel = "NODE",
+            description = "The affected nodes, or 'leader'; none for add.")
+    private List<String> names = List.of();
+
+    @Option(names = "--learner", description = "Add as a learner.")
+    private boolean learner;
+
+    @Option(names = "--json", description = "Print JSON.")
+    private boolean json;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var lab = options.existing();
+        if (names.isEmpty() != (action == Action.add)
+                || (action == Action.remove && names.size() != 1)) {
+            throw OptionValues.invalid(
+                    "name the nodes: `labctl what-if kill turtle2`, one for remove, none for add");
+        }
+        var verdict = verdict(new QuorumWhatIf(clusterStatus(lab)), members(lab));
+        var what = "%s %s".formatted(action, action == Action.add ? "a member" : named());
+        var out = options.session().streams().out();
+        if (json) {
+            out.println(Json.write(ResultJson.of(what, verdict)));
+        } else {
+            QuorumCalculation.format(what, verdict).forEach(out::println);
+        }
+        return verdict.allowed() ? ExitCodes.OK : ExitCodes.REFUSED;
+    }
+
+    private String named() {
+        return String.join(", ", names.stream().distinct().toList());
+    }
+
+    /** The JSON output; fields that do not apply are empty. */
+    private record ResultJson(
+            String what, boolean allowed, String sums, String warning, String cure) {
+        static ResultJson of(String what, QuorumVerdict verdict) {
+            return switch (verdict) {
+                case QuorumVerdict.Allowed(var sums, var warning) ->
+                        new ResultJson(what, true, sums, warning.orElse(""), "");
+                case QuorumVerdict.Refused(var sums, var fix) ->
+                        new ResultJson(what, false, sums, "", fix);
+            };
+        }
+    }
+
+    private QuorumVerdict verdict(QuorumWhatIf whatIf, List<String> members) {
+        return switch (action) {
+            case kill, stop, pause -> whatIf.stopping(members);
+            case remove -> whatIf.removing(members.getFirst());
+            case add -> whatIf.adding(learner);
+        };
+    }
+
+    /** The member names, with "leader" resolved to the current leader. */
+    private List<String> members(LiveLab lab) throws InterruptedException {
+        var resolved = new ArrayList<String>();
+        for (var name : names) {
+            resolved.add(
+                    name.equals(NodeArguments.LEADER)
+                            ? NodeArguments.named(lab, name).name()
+                            : name);
+        }
+        return resolved;
+    }
+
+    private static MembershipStatus clusterStatus(LiveLab lab) throws InterruptedException {
+        var credentials = lab.credentials();
+        var cluster =
+                new GatewayCluster(List.of(lab.endpoints().split(",")), PROBE_TIMEOUT, credentials);
+        try {
+            return MembershipStatus.of(
+                    cluster, new LivenessProbe(Clock.SYSTEM, PROBE_TIMEOUT, credentials));
+        } catch (IOException | GatewayException e) {
+            throw new LabException(
+                    LabException.Kind.UNAVAILABLE,
+                    ("no node lists the members (%s): see `labctl status`;"
+                                    + " with authentication on, export ETCDCTL_USER=NAME:PASSWORD")
+                            .formatted(e.getMessage()),
+                    e);
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package turtlelab.labctl.cli.support;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import turtlelab.common.base.StdStreams;
+import turtlelab.drivers.api.Driver;
+import turtlelab.drivers.exec.CtrlCHandler;
+import turtlelab.drivers.vagrant.VagrantDriver;
+import turtlelab.labctl.lab.FaultDaemonProcess;
+import turtlelab.labctl.lab.Lab;
+import turtlelab.labctl.lab.LabFile;
+import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.Seat;
+import turtlelab.labctl.lab.registry.LabRegistry;
+import turtlelab.labctl.render.ProgressReporter;
+import turtlelab.labctl.render.Terminal;
+
+/**
+ * The context of one run of labctl: its streams, environment and dependencies.
+ *
+ * @param folder the working directory
+ * @param drivers the factory of drivers by name
+ */
+public record CliSession(
+        StdStreams streams,
+        Terminal terminal,
+        Map<String, String> environment,
+        Path folder,
+        DriverSource drivers,
+        LiveLab.HostContext context,
+        LabRegistry registry) {
+
+    /** Where services listen without a seat. */
+    public static final String LOCALHOST = "127.0.0.1";
+
+    /** The same run on a seat. */
+    public CliSession on(Seat seat) {
+        var seated = new HashMap<>(environment);
+        seated.put(Seat.VARIABLE, seat.toString());
+        return with(seated);
+    }
+
+    /** The same run with other variables. */
+    public CliSession with(Map<String, String> others) {
+        return new CliSession(streams, terminal, others, folder, drivers, context, registry);
+    }
+
+    /** The same run with other streams. */
+    public CliSession with(StdStreams others, Terminal newTerminal) {
+        return new CliSession(others, newTerminal, environment, folder, drivers, context, registry);
+    }
+
+    /** The same run, called in another folder. */
+    public CliSession in(Path other) {
+        return new CliSession(streams, terminal, environment, other, drivers, context, registry);
+    }
+
+    public Optional<Seat> seat() {
+        return Seat.parse(environment.getOrDefault(Seat.VARIABLE, ""));
+    }
+
+    /** Whether the lab's machines run without hardware virtualization. */
+    public boolean emulates(Lab lab) {
+        return lab.driver().equals(VagrantDriver.NAME)
+                && "none".equals(environment.get("LAB_ACCELERATION"));
+    }
+
+    /** Where this run's services listen. */
+    public String host() {
+        return seat().map(Seat::host).orElse(LOCALHOST);
+    }
+
+    /**
+     * The default lab file: in the nearest folder, here or above, that has one or an existing lab;
+     * otherwise the project's; otherwise in the working directory. The file need not exist.
+     */
+    public Path labFile() {
+        for (var above = folder; above != null; above = above.getParent()) {
+            var file = above.resolve(LabFile.NAME);
+            if (LabFile.exists(file) || LabFolder.beside(file, seat()).isRecorded()) {
+                return file;
+            }
+        }
+        // Learners share the checkout, and may not write to it.
+        var project = context.programLocator().project().filter(_ -> seat().isEmpty());
+        return project.orElse(folder).resolve(LabFile.NAME);
+    }
+
+    /** Rejects a measuring command while this folder's lab is slowed down. */
+    public void requireFullSpeed() {
+        new FaultDaemonProcess(LabFolder.beside(labFile(), seat()))
+                .requireFullSpeed("nothing is measured");
+    }
+
+    /**
+     * A display of each node's progress.
+     *
+     * @param interruptHint the hint to print on Ctrl-C
+     */
+    public ProgressReporter progress(String interruptHint) {
+        var progress = terminal.progress(streams);
+        return new InterruptibleProgress(
+                progress,
+                CtrlCHandler.exitsImmediately(
+                        () -> progress.note("labctl: interrupted. " + interruptHint)));
+    }
+
+    /** A factory of drivers. */
+    public interface DriverSource {
+
+        /**
+         * Opens the named driver, with its state in this folder.
+         *
+         * @throws turtlelab.drivers.exec.LabException if there is no such driver
+         */
+        Driver open(String name, Path state);
+    }
+
+    /** Implemented by the root command, from which subcommands get their session. */
+    public interface Source {
+        CliSession session();
+    }
+}

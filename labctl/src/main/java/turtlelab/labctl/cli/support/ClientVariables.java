@@ -1,0 +1,45 @@
+package turtlelab.labctl.cli.support;
+
+import java.util.List;
+import java.util.Map;
+import turtlelab.common.tls.TlsFiles;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.labctl.cert.CertSubject;
+import turtlelab.labctl.lab.LiveLab;
+
+/** The etcdctl environment variables for certificates and login, which labctl also reads. */
+public final class ClientVariables {
+    private static final String CACERT = "ETCDCTL_CACERT";
+    private static final String CERT = "ETCDCTL_CERT";
+    private static final String KEY = "ETCDCTL_KEY";
+
+    private ClientVariables() {}
+
+    /** {@code USER:PASSWORD}; empty if no user is set. */
+    public static String login(Map<String, String> environment) {
+        var user = environment.getOrDefault("ETCDCTL_USER", "");
+        var password = environment.getOrDefault("ETCDCTL_PASSWORD", "");
+        return user.isEmpty() || password.isEmpty() ? user : user + ":" + password;
+    }
+
+    public static TlsFiles files(Map<String, String> environment) {
+        return new TlsFiles(
+                environment.getOrDefault(CERT, ""),
+                environment.getOrDefault(KEY, ""),
+                environment.getOrDefault(CACERT, ""));
+    }
+
+    /** Shell exports that connect etcdctl to the lab with this certificate. */
+    public static List<String> exports(LiveLab lab, CertSubject subject) {
+        var files = lab.authority().files(subject);
+        return List.of(
+                export("ETCDCTL_ENDPOINTS", lab.endpoints()),
+                export(CACERT, files.caFile()),
+                export(CERT, files.certificate()),
+                export(KEY, files.key()));
+    }
+
+    private static String export(String name, String value) {
+        return "export " + name + "=" + ShellCommand.of(value).commandLine();
+    }
+}

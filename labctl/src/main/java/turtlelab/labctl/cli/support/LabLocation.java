@@ -1,0 +1,75 @@
+package turtlelab.labctl.cli.support;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.vagrant.VagrantFolder;
+import turtlelab.labctl.lab.Lab;
+import turtlelab.labctl.lab.LabFile;
+import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.Seat;
+
+/**
+ * The location of a command's lab: its file, which need not exist, and the state folder beside it.
+ *
+ * @param isNamed whether the user specified this exact file
+ */
+record LabLocation(Path file, boolean isNamed, Optional<Seat> seat) {
+
+    /** The location of the given file or folder, or else the session's default. */
+    static LabLocation of(@Nullable Path named, CliSession session) {
+        if (named == null) {
+            return new LabLocation(session.labFile(), false, session.seat());
+        }
+        return Files.isDirectory(named)
+                ? new LabLocation(named.resolve(LabFile.NAME), false, session.seat())
+                : new LabLocation(named, true, session.seat());
+    }
+
+    boolean hasFile() {
+        return LabFile.exists(file);
+    }
+
+    LabFolder folder() {
+        return LabFolder.beside(file, seat);
+    }
+
+    /**
+     * The machines from `vagrant up`. The Vagrantfile reads lab.yaml and does not support seats.
+     */
+    Optional<VagrantFolder> machines() {
+        return Optional.of(new VagrantFolder(file.toAbsolutePath().resolveSibling("")))
+                .filter(it -> seat.isEmpty() && file.endsWith(LabFile.NAME) && it.hasLab());
+    }
+
+    /** The seats that have a lab beside this file. */
+    List<Seat> seats() {
+        return IntStream.rangeClosed(1, Seat.LAST)
+                .mapToObj(Seat::new)
+                .filter(it -> LabFolder.beside(file, Optional.of(it)).isRecorded())
+                .toList();
+    }
+
+    /**
+     * The lab from the file, or the default lab if no file exists and none was specified.
+     *
+     * @throws LabException if the file is unreadable or misnamed
+     */
+    Lab lab() {
+        if (isNamed || hasFile()) {
+            return LabFile.read(file);
+        }
+        var misnamed = LabFile.misnamed(file);
+        if (misnamed.isPresent()) {
+            throw new LabException(
+                    LabException.Kind.CONFIGURATION,
+                    "%s is not read, since a lab's file is called %s: rename it, or use --lab"
+                            .formatted(misnamed.get(), LabFile.NAME));
+        }
+        return LabFile.defaults();
+    }
+}

@@ -1,0 +1,276 @@
+package turtlelab.labctl.cli.support;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+import turtlelab.drivers.Drivers;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.vagrant.VagrantDriver;
+import turtlelab.drivers.vagrant.VagrantFolder;
+import turtlelab.labctl.lab.Engine;
+import turtlelab.labctl.lab.Lab;
+import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.Seat;
+
+/**
+ * The options that select a command's lab. An existing lab keeps the configuration that it was
+ * created with, even if {@code lab.yaml} changes; conflicting options are rejected.
+ */
+public final class LabOptions {
+
+    private static final String ELECTION_TIMEOUT = "election-timeout";
+
+    private static final String NO_LAB =
+            "no lab exists in %s: run `labctl up`, or go to the folder of your lab";
+    private static final String OTHER_MACHINES =
+            "This folder also has Vagrant machines, which are left alone. labctl takes them over"
+                    + " after `labctl down`; `vagrant destroy` removes them.";
+
+    private static final String DEFAULT_LAB =
+            "No lab.yaml here: creating the default lab. `labctl init` writes one to edit.";
+
+    @Option(
+            names = "--lab",
+            paramLabel = "FILE",
+            description = "The lab's file or folder (default: the nearest here or above).")
+    private @Nullable Path file;
+
+    @Option(
+            names = "--driver",
+            paramLabel = "NAME",
+            description = "Where nodes run: " + Drivers.NAMES + ".")
+    private @Nullable String driver;
+
+    @Option(
+            names = "--engine",
+            paramLabel = "NAME",
+            description = "What nodes run: ${COMPLETION-CANDIDATES}.")
+    private @Nullable Engine engine;
+
+    private @Nullable CliSession explicitSession;
+    private boolean hasWarned;
+
+    @Spec(Spec.Target.MIXEE)
+    private @Nullable CommandSpec spec;
+
+    /** The current lab, for a command whose arguments picocli does not parse. */
+    public static Optional<LiveLab> findIn(CliSession session) {
+        var options = new LabOptions();
+        options.explicitSession = session;
+        boolean exists = options.folder().isRecorded() || options.location().machines().isPresent();
+        options.hasWarned = true;
+        return exists ? options.find() : Optional.empty();
+    }
+
+    /** This run of labctl. */
+    public CliSession session() {
+        return explicitSession != null ? explicitSession : ((CliSession.Source) root()).session();
+    }
+
+    /** The invoker for other commands. */
+    public CommandInvoker invoker() {
+        return (CommandInvoker) root();
+    }
+
+    private Object root() {
+        if (spec == null) {
+            throw new IllegalStateException("used outside of a command line");
+        }
+        return spec.root().userObject();
+    }
+
+    /**
+     * The existing lab, for commands that need one.
+     *
+     * @throws LabException if there is none
+     */
+    public LiveLab existing() {
+        return find().orElseThrow(
+                        () ->
+                                new LabException(
+                                        LabException.Kind.CONFIGURATION,
+                                        NO_LAB.formatted(folder().path().getParent())
+                                                + seatHint()));
+    }
+
+    /** An extra message line if other seats have labs here; otherwise empty. */
+    public String seatHint() {
+        var seats = location().seats().stream().map(Seat::toString).toList();
+        return seats.isEmpty()
+                ? ""
+                : "%nSeats with a lab here: %s. Name yours by --seat N, or export LAB_SEAT=N"
+                        .formatted(String.join(", ", seats));
+    }
+
+    /** Updates this lab's entry in the machine's lab registry. */
+    public void updateRegistry() {
+        try {
+            session().registry().update(folder());
+        } catch (LabException _) {
+            return; // a damaged record, which the command has already reported
+        }
+    }
+
+    /** The existing lab, if any. */
+    public Optional<LiveLab> find() {
+        return folder().recorded().map(this::checked).or(this::adopt).map(this::live);
+    }
+
+    /** Adopts the lab of the file if its nodes exist, although labctl did not create them. */
+    private Optional<Lab> adopt() {
+        if ((!location().hasFile() && location().machines().isEmpty())
+                || session().seat().isPresent()) {
+            return Optional.empty();
+        }
+        var lab = configured(Optional.empty());
+        if (!live(lab).driver().hasExternalNodes()) {
+            return Optional.empty();
+        }
+        folder().record(lab);
+        return Optional.of(lab);
+    }
+
+    /** The existing lab, or else the one that the file and the options describe. */
+    public LiveLab planned(Optional<Integer> count) {
+        var existing = folder().recorded().map(this::checked);
+        existing.ifPresent(lab -> count.ifPresent(it -> checkCount(lab, it)));
+        if (existing.isEmpty()) {
+            session().seat().ifPresent(session().registry()::checkFree);
+        }
+        return live(existing.orElseGet(() -> configured(count)));
+    }
+
+    /**
+     * Like {@link #planned}, for a command that creates the lab.
+     *
+     * @throws LabException if a new lab has an invalid node count; an existing lab may have any
+     *     count
+     */
+    public LiveLab toCreate(Optional<Integer> count) {
+        var lab = planned(count);
+        if (folder().recorded().isEmpty()) {
+            if (hasOtherMachines(lab.lab())) {
+                throw new LabException(
+                        LabException.Kind.REFUSED,
+                        "this folder has Vagrant machines: `labctl start` starts them, `labctl"
+                                + " down` destroys them; for a lab beside them add --seat 1");
+            }
+            int nodes = lab.lab().nodes().size();
+            NodeCountOption.check("%d nodes in %s".formatted(nodes, location().file()), nodes);
+            if (!location().hasFile()) {
+                session().streams().err().println(DEFAULT_LAB);
+            }
+        }
+        return lab;
+    }
+
+    private boolean hasOtherMachines(Lab lab) {
+        return !lab.driver().equals(VagrantDriver.NAME) && location().machines().isPresent();
+    }
+
+    /** Existing machines keep the number and network that they were created with. */
+    private Map<String, String> variables() {
+        return location()
+                .machines()
+                .flatMap(VagrantFolder::variables)
+                .orElseGet(session()::environment);
+    }
+
+    private Lab configured(Optional<Integer> count) {
+        var lab = location().lab();
+        if (location().machines().isPresent()) {
+            lab = lab.withDriver(VagrantDriver.NAME);
+        }
+        if (driver != null) {
+            lab = lab.withDriver(driver);
+        }
+        if (engine != null) {
+            lab = lab.withEngine(engine);
+        }
+        if (session().emulates(lab) && !lab.settings().written().containsKey(ELECTION_TIMEOUT)) {
+            // An emulated node stalls for seconds on new code; /health waits one election timeout.
+            lab = lab.withSettings(lab.settings().with(ELECTION_TIMEOUT, "5000"));
+        }
+        var nodes = count.or(this::turtles);
+        if (location().machines().flatMap(VagrantFolder::variables).isPresent()
+                && count.isPresent()) {
+            checkCount(turtles().map(lab::withNodes).orElse(lab), count.get());
+        }
+        lab = nodes.isPresent() ? lab.withNodes(nodes.get()) : lab;
+        var seat = session().seat();
+        lab = seat.isPresent() ? seat.get().applyTo(lab) : lab;
+        var network = variables().get("LAB_NET");
+        return network == null ? lab : onNetwork(lab, network);
+    }
+
+    /** Applies {@code LAB_NET} from the environment, as the Vagrantfile does. */
+    private static Lab onNetwork(Lab lab, String network) {
+        if (!network.matches("[0-9]{1,3}([.][0-9]{1,3}){2}")) {
+            throw new LabException(
+                    LabException.Kind.CONFIGURATION,
+                    "LAB_NET=%s in the environment: use three numbers, such as 192.168.56"
+                            .formatted(network));
+        }
+        return lab.onNetwork(network);
+    }
+
+    /** The node count from {@code TURTLES} in the environment, as the Vagrantfile reads it. */
+    private Optional<Integer> turtles() {
+        var turtles = variables().get("TURTLES");
+        if (turtles != null && !turtles.matches("[1357]")) {
+            throw new LabException(
+                    LabException.Kind.CONFIGURATION,
+                    "TURTLES=%s in the environment: use 1, 3, 5 or 7".formatted(turtles));
+        }
+        return Optional.ofNullable(turtles).map(Integer::valueOf);
+    }
+
+    private Lab checked(Lab existing) {
+        if (engine != null && engine != existing.engine()) {
+            throw conflict("engine " + existing.engine());
+        }
+        if (driver != null && !driver.equals(existing.driver())) {
+            throw conflict("driver " + existing.driver());
+        }
+        if (!hasWarned && hasOtherMachines(existing)) {
+            hasWarned = true;
+            session().streams().err().println(OTHER_MACHINES);
+        }
+        return existing;
+    }
+
+    private static void checkCount(Lab existing, int count) {
+        if (existing.nodes().size() != count) {
+            throw conflict("%d nodes".formatted(existing.nodes().size()));
+        }
+    }
+
+    /** The error for an option that conflicts with the existing lab. */
+    public static LabException conflict(String how) {
+        return new LabException(
+                LabException.Kind.REFUSED,
+                "this lab was created with %s: run `labctl down` first, which removes its data"
+                        .formatted(how));
+    }
+
+    private LiveLab live(Lab lab) {
+        var session = session();
+        var folder = folder();
+        var opened = session.drivers().open(lab.driver(), folder.path());
+        return new LiveLab(lab, folder, opened, session.context());
+    }
+
+    /** The lab's state folder, whether or not the lab exists. */
+    public LabFolder folder() {
+        return location().folder();
+    }
+
+    private LabLocation location() {
+        return LabLocation.of(file, session());
+    }
+}

@@ -1,7 +1,0 @@
-/**
- * The lab lifecycle commands. They declare flags and help, and delegate all decisions.
- */
-@NullMarked
-package turtlelab.labctl.cli.verb;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,75 @@
+package turtlelab.labctl.fault.daemon;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.time.Duration;
+import turtlelab.common.labclock.ClockSpeed;
+import turtlelab.common.labcontrol.ControlConnection;
+import turtlelab.common.labcontrol.LabSocket;
+import turtlelab.labctl.fault.relay.MessageHoldQueue;
+import turtlelab.labctl.fault.relay.TrafficObserver;
+import turtlelab.labctl.lab.FaultDaemonProcess;
+
+/** A client of the {@link MessageHoldQueue} in a lab's fault daemon. Not thread-safe. */
+public final class RelayControlClient implements Closeable {
+
+    static final String STATE = "state";
+    static final String SET_SPEED = "pace";
+    static final String FAST_FORWARD = "leap";
+    static final String DELIVER = "go";
+    static final String DROP = "lose";
+    static final String POLL_TRAFFIC = "news";
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    private final ControlConnection connection;
+
+    /** Whether the request succeeded, and the queue's state after it. */
+    record Response(boolean done, MessageHoldQueue.State state) {}
+
+    public RelayControlClient(FaultDaemonProcess daemon) throws IOException {
+        connection = new LabSocket(daemon.path()).connect();
+    }
+
+    public MessageHoldQueue.State state() throws IOException {
+        return send(STATE).state();
+    }
+
+    /** As {@link MessageHoldQueue#set}. */
+    public void set(ClockSpeed clockSpeed, Duration maxDelay) throws IOException {
+        send(SET_SPEED + " " + clockSpeed.name() + " " + maxDelay.toNanos());
+    }
+
+    /** As {@link MessageHoldQueue#fastForward}. */
+    public void fastForward(Duration length, long seen) throws IOException {
+        send(FAST_FORWARD + " " + length.toNanos() + " " + seen);
+    }
+
+    /** As {@link MessageHoldQueue#deliverHeld}. */
+    public boolean deliverHeld(long number) throws IOException {
+        return send(DELIVER + " " + number).done();
+    }
+
+    /** As {@link MessageHoldQueue#dropHeld}. */
+    public boolean dropHeld(long number) throws IOException {
+        return send(DROP + " " + number).done();
+    }
+
+    /**
+     * Returns new traffic. The first call subscribes to the relays, until this client is closed.
+     */
+    public TrafficObserver.Update pollTraffic() throws IOException {
+        connection.send(POLL_TRAFFIC);
+        return connection.receive(TrafficObserver.Update.class, TIMEOUT);
+    }
+
+    private Response send(String request) throws IOException {
+        connection.send(request);
+        return connection.receive(Response.class, TIMEOUT);
+    }
+
+    @Override
+    public void close() throws IOException {
+        connection.close();
+    }
+}

@@ -1,0 +1,84 @@
+package turtlelab.labctl.fault.daemon;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import turtlelab.common.labclock.ClockSpeed;
+import turtlelab.common.labcontrol.ControlConnection;
+import turtlelab.common.labcontrol.ControlSocketServer;
+import turtlelab.common.labcontrol.LabSocket;
+import turtlelab.labctl.fault.relay.MessageHoldQueue;
+import turtlelab.labctl.fault.relay.TrafficObserver;
+import turtlelab.labctl.lab.FaultDaemonProcess;
+
+/** The fault daemon's handler for one control connection: clock speed and relayed messages. */
+final class RelayControlHandler implements ControlSocketServer.Handler {
+
+    private final MessageHoldQueue holdQueue;
+    private TrafficObserver.@Nullable Subscription subscription;
+
+    private RelayControlHandler(MessageHoldQueue holdQueue) {
+        this.holdQueue = holdQueue;
+    }
+
+    /** Serves on the fault daemon's socket until the daemon exits. */
+    static void open(FaultDaemonProcess daemon, MessageHoldQueue holdQueue) throws IOException {
+        ControlSocketServer.open(
+                "relay-control",
+                new LabSocket(daemon.path()).listen(),
+                () -> new RelayControlHandler(holdQueue));
+    }
+
+    @Override
+    public String handle(String request) throws IOException {
+        if (request.equals(RelayControlClient.POLL_TRAFFIC)) {
+            return ControlConnection.encode(pollTraffic());
+        }
+        try {
+            return ControlConnection.encode(
+                    new RelayControlClient.Response(
+                            execute(request.split(" ", -1)), holdQueue.state()));
+        } catch (IllegalArgumentException | IndexOutOfBoundsException _) {
+            return ControlSocketServer.NOT_UNDERSTOOD;
+        }
+    }
+
+    private boolean execute(String[] args) {
+        switch (args[0]) {
+            case RelayControlClient.STATE -> {}
+            case RelayControlClient.SET_SPEED ->
+                    holdQueue.set(ClockSpeed.valueOf(args[1]), nanos(args[2]));
+            case RelayControlClient.FAST_FORWARD ->
+                    holdQueue.fastForward(nanos(args[1]), Long.parseLong(args[2]));
+            case RelayControlClient.DELIVER -> {
+                return holdQueue.deliverHeld(Long.parseLong(args[1]));
+            }
+            case RelayControlClient.DROP -> {
+                return holdQueue.dropHeld(Long.parseLong(args[1]));
+            }
+            default -> throw new IllegalArgumentException(args[0]);
+        }
+        return true;
+    }
+
+    private static Duration nanos(String arg) {
+        return Duration.ofNanos(Math.max(0, Long.parseLong(arg)));
+    }
+
+    /** The first update lists the messages that are already held. */
+    private TrafficObserver.Update pollTraffic() {
+        if (subscription != null) {
+            return subscription.poll().sampled();
+        }
+        subscription = holdQueue.observer().subscribe();
+        return new TrafficObserver.Update(holdQueue.state().held(), List.of());
+    }
+
+    @Override
+    public void close() {
+        if (subscription != null) {
+            subscription.close();
+        }
+    }
+}

@@ -1,7 +1,0 @@
-/**
- * The fault model: kinds, syntax and combined effect. It has no side effects.
- */
-@NullMarked
-package turtlelab.labctl.fault.kind;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,113 @@
+package turtlelab.labctl.fault.model;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import java.util.List;
+import turtlelab.labctl.fault.relay.RelayLink;
+
+/**
+ * An injected fault of nodes or of links. Times are wall-clock milliseconds, which all processes
+ * share.
+ *
+ * @param words a human-readable description
+ * @param hidden whether it belongs to an incident and is omitted from listings
+ * @param healError why healing failed or was deferred; otherwise empty
+ */
+public record Fault(
+        int id,
+        FaultKind kind,
+        String words,
+        List<String> nodes,
+        List<RelayLink> links,
+        Intensity dose,
+        long since,
+        long until,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hidden,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+                String healError) {
+
+    public static final long FOREVER = Long.MAX_VALUE;
+
+    /**
+     * The strength and timing of a fault.
+     *
+     * @param amount in the unit of its kind's {@link FaultUnit}
+     */
+    public record Intensity(double amount, long jitterMillis, long everyMillis) {}
+
+    /** Creates a visible fault. */
+    public Fault(
+            int id,
+            FaultKind kind,
+            String words,
+            List<String> nodes,
+            List<RelayLink> links,
+            Intensity dose,
+            long since,
+            long until) {
+        this(id, kind, words, nodes, links, dose, since, until, false, "");
+    }
+
+    /** Returns a hidden copy. */
+    public Fault hide() {
+        return new Fault(id, kind, words, nodes, links, dose, since, until, true, healError);
+    }
+
+    /** Whether it is a fault of this node, or of this node's links and no others. */
+    public boolean targets(String node) {
+        return nodes.contains(node)
+                || (!links.isEmpty() && links.stream().allMatch(it -> it.touches(node)));
+    }
+
+    public boolean isExpiredAt(long now) {
+        return now >= until;
+    }
+
+    /** Returns a copy that is expired regardless of the clock. */
+    public Fault expired() {
+        return new Fault(id, kind, words, nodes, links, dose, since, 0, hidden, "");
+    }
+
+    /** Returns a copy that records a failed or deferred heal. */
+    public Fault withHealError(String error) {
+        return new Fault(id, kind, words, nodes, links, dose, since, 0, hidden, error);
+    }
+
+    public boolean hasHealError() {
+        return !healError.isEmpty();
+    }
+
+    /** Whether it has expired and healing has not been attempted. */
+    public boolean isDueAt(long now) {
+        return isExpiredAt(now) && !hasHealError();
+    }
+
+    /** The same timed fault, with its duration counted from this moment. */
+    public Fault startingAt(long now) {
+        return new Fault(
+                id, kind, words, nodes, links, dose, now, now + until - since, hidden, healError);
+    }
+
+    /** The number of whole periods since a periodic fault began. */
+    public long phase(long now) {
+        return (now - since) / dose.everyMillis();
+    }
+
+    public boolean touches(String node) {
+        return nodes.contains(node) || links.stream().anyMatch(it -> it.touches(node));
+    }
+
+    /** The remaining time, in human-readable form. */
+    public String remaining(long now) {
+        if (hasHealError()) {
+            return "not healed: " + healError.lines().findFirst().orElseThrow();
+        }
+        if (until == FOREVER) {
+            return "until healed";
+        }
+        return isExpiredAt(now)
+                ? "being healed"
+                : "for %d s".formatted(Math.ceilDiv(until - now, 1000));
+    }
+}

@@ -1,0 +1,136 @@
+package turtlelab.labctl.fault.model;
+
+import java.util.List;
+import java.util.stream.Stream;
+import turtlelab.common.quorum.Voters;
+import turtlelab.labctl.fault.relay.RelayLink;
+
+/**
+ * A resolver of roles to nodes and links, which turns a {@link FaultSpec} into a {@link Fault}.
+ *
+ * @param nodes the lab's nodes, leader first
+ */
+public record TargetResolver(List<String> nodes) {
+
+    static final List<String> ROLES = List.of("leader", "follower", "followers", "all", "rest");
+    private static final List<List<String>> ALL = List.of(List.of("all"));
+
+    /** Throws {@link InvalidFaultException} for a name that is neither a node nor a role. */
+    public void checkNames(FaultSpec spec) {
+        var known = Stream.concat(nodes.stream().sorted(), ROLES.stream()).toList();
+        spec.groups().stream()
+                .flatMap(List::stream)
+                .forEach(name -> InvalidFaultException.oneOf("node", name, known));
+    }
+
+    /** Creates the fault with this ID and start time in milliseconds. */
+    public Fault fault(FaultSpec spec, int id, long now) {
+        checkNames(spec);
+        var groups = groups(spec);
+        var links = spec.kind().isLinkFault() ? links(spec, groups) : List.<RelayLink>of();
+        if (groups.contains(List.of()) || (spec.kind().isLinkFault() && links.isEmpty())) {
+            throw new InvalidFaultException(
+                    "%s would affect nothing in a lab of %d: name other nodes, or add more"
+                            .formatted(spec.describe(spec.groups()), nodes.size()));
+        }
+        long until = spec.duration().map(it -> now + it.toMillis()).orElse(Fault.FOREVER);
+        var targets =
+                spec.kind().isLinkFault() || groups.isEmpty()
+                        ? List.<String>of()
+                        : groups.getFirst();
+        return new Fault(
+                id,
+                spec.kind(),
+                spec.describe(spec.groups().equals(ALL) ? ALL : groups),
+                targets,
+                links,
+                spec.intensity(),
+                now,
+                until);
+    }
+
+    private List<List<String>> groups(FaultSpec spec) {
+        int half = nodes.size() / 2;
+        var named = spec.groups();
+        return switch (spec.kind()) {
+            case HALVES -> List.of(nodes.subList(0, half), nodes.subList(half, nodes.size()));
+            case BRIDGE -> List.of(nodes.subList(0, half + 1), nodes.subList(half, nodes.size()));
+            case RING -> List.of(nodes);
+            case PARTITION ->
+                    resolved(
+                            named.size() == 1 ? List.of(named.getFirst(), List.of("rest")) : named);
+            default -> resolved(named);
+        };
+    }
+
+    private List<List<String>> resolved(List<List<String>> groups) {
+        var named =
+                groups.stream().flatMap(List::stream).flatMap(it -> expand(it, List.of())).toList();
+        var rest = nodes.stream().filter(it -> !named.contains(it)).toList();
+        return groups.stream()
+                .map(
+                        group ->
+                                group.stream()
+                                        .flatMap(it -> expand(it, rest))
+                                        .distinct()
+                                        .sorted()
+                                        .toList())
+                .toList();
+    }
+
+    private Stream<String> expand(String name, List<String> rest) {
+        return switch (name) {
+            case "leader" -> nodes.stream().limit(1);
+            case "follower" -> nodes.stream().skip(1).limit(1);
+            case "followers" -> nodes.stream().skip(1);
+            case "all" -> nodes.stream();
+            case "rest" -> rest.stream();
+            default -> Stream.of(name);
+        };
+    }
+
+    /** Direction and client links refer to the first group. */
+    private List<RelayLink> links(FaultSpec spec, List<List<String>> groups) {
+        var first = groups.getFirst();
+        var peers =
+                nodes.stream()
+                        .flatMap(
+                                from ->
+                                        nodes.stream()
+                                                .filter(to -> !to.equals(from))
+                                                .map(to -> new RelayLink(from, to)))
+                        .filter(
+                                it ->
+                                        spec.kind() == FaultKind.RING
+                                                ? isAcrossTheRing(it)
+                                                : isBetween(groups, it));
+        var clients =
+                first.stream()
+                        .filter(_ -> spec.affectsClients())
+                        .map(it -> new RelayLink(RelayLink.CLIENTS, it))
+                        .flatMap(it -> Stream.of(it, it.reversed()));
+        var direction = spec.options().getOrDefault("one-way", "");
+        return Stream.concat(peers, clients)
+                .filter(
+                        it ->
+                                direction.isEmpty()
+                                        || first.contains(
+                                                direction.equals("in") ? it.to() : it.from()))
+                .toList();
+    }
+
+    /** A single group stands for all links of its nodes. */
+    private static boolean isBetween(List<List<String>> groups, RelayLink link) {
+        var ends = List.of(link.from(), link.to());
+        return groups.size() == 1
+                ? groups.getFirst().stream().anyMatch(link::touches)
+                : groups.stream().flatMap(List::stream).toList().containsAll(ends)
+                        && groups.stream().noneMatch(it -> it.containsAll(ends));
+    }
+
+    /** Each node keeps just enough neighbours to form a majority. */
+    private boolean isAcrossTheRing(RelayLink link) {
+        int distance = Math.abs(nodes.indexOf(link.from()) - nodes.indexOf(link.to()));
+        return Math.min(distance, nodes.size() - distance) > Voters.quorum(nodes.size()) / 2;
+    }
+}

@@ -1,0 +1,98 @@
+package turtlelab.labctl.fault.relay;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.StandardProtocolFamily;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** One client's connection through the relay. */
+final class RelayConnection {
+
+    private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
+
+    /** A short wait: what a client sends after the node has closed its side no longer matters. */
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(1);
+
+    private final SocketChannel client;
+    private final SocketChannel node;
+    private final Supplier<RelayLink> linkResolver;
+    private @Nullable RelayLink link;
+
+    RelayConnection(SocketChannel client, Supplier<RelayLink> linkResolver) throws IOException {
+        this.client = client;
+        this.linkResolver = linkResolver;
+        this.node = SocketChannel.open(StandardProtocolFamily.INET);
+    }
+
+    /** The link from the client to the node. */
+    synchronized RelayLink link() {
+        if (link == null) {
+            link = linkResolver.get();
+        }
+        return link;
+    }
+
+    /** Relays until the connection closes; returns false if the upstream refused it. */
+    boolean serve(InetSocketAddress target, LinkFaultTable faultTable, MessageHoldQueue holdQueue) {
+        try (client;
+                node) {
+            client.socket().setTcpNoDelay(true);
+            node.socket().setTcpNoDelay(true);
+            node.socket().connect(target, CONNECT_TIMEOUT_MILLIS);
+            var pump = new RelayPump(client, node, this::link, faultTable);
+            var interceptor = new FrameInterceptor(pump, this::link, holdQueue);
+            var upstream =
+                    Thread.ofPlatform()
+                            .daemon()
+                            .name("relay-upstream")
+                            .start(() -> pump(pump, interceptor));
+            pumpDownstream(faultTable, holdQueue.observer(), interceptor);
+            upstream.join(DRAIN_TIMEOUT);
+            return true;
+        } catch (IOException | InterruptedException e) { // both sides see the connection close
+            return !(e instanceof ConnectException);
+        }
+    }
+
+    /** Pumps from node to client. In this direction etcd sends messages, but turtled does not. */
+    private void pumpDownstream(
+            LinkFaultTable faultTable, TrafficObserver observer, FrameInterceptor upstream)
+            throws IOException, InterruptedException {
+        Supplier<RelayLink> back = () -> link().reversed();
+        var pump = new RelayPump(node, client, back, faultTable);
+        var meter = observer.meter(back);
+        try {
+            pump.run(
+                    bytes -> {
+                        if (observer.hasSubscribers() && upstream.isOtherProtocol()) {
+                            meter.count(bytes.remaining());
+                        }
+                        pump.forward(bytes);
+                    });
+        } finally {
+            observer.unregister(meter);
+        }
+    }
+
+    private void pump(RelayPump pump, FrameInterceptor interceptor) {
+        try {
+            pump.run(interceptor);
+        } catch (IOException | InterruptedException _) {
+            reset();
+        }
+    }
+
+    /** Resets the connection; bytes in flight are lost. */
+    void reset() {
+        try (client;
+                node) {
+            client.socket().setSoLinger(true, 0);
+        } catch (IOException _) { // already closed
+            return;
+        }
+    }
+}

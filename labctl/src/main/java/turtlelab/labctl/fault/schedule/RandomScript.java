@@ -1,0 +1,83 @@
+package turtlelab.labctl.fault.schedule;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import turtlelab.labctl.fault.model.FaultSpec;
+
+/**
+ * A generator of random fault scripts, deterministic for a seed and kind of lab. The faults
+ * preserve quorum and stay within the cluster's guarantees: no fast clock, for example.
+ *
+ * @param supported whether the lab supports a fault
+ */
+public record RandomScript(long seed, Duration length, Predicate<FaultSpec> supported) {
+
+    public static final String NAME = "random";
+
+    /** Every second fault is one of these, which always have an effect. */
+    private static final List<String> DISRUPTIVE =
+            List.of(
+                    "kill leader",
+                    "pause leader",
+                    "isolate leader",
+                    "isolate leader, one-way in",
+                    "isolate leader, one-way out",
+                    "halves",
+                    "disk-full leader",
+                    "disk-error leader");
+
+    private static final List<String> OTHERS =
+            List.of(
+                    "kill follower",
+                    "pause follower",
+                    "isolate follower",
+                    "isolate follower, one-way in",
+                    "bridge",
+                    "flap leader, every 700ms",
+                    "loss follower 20%",
+                    "bandwidth follower 16k",
+                    "reset leader, every 500ms",
+                    "starve leader 90%",
+                    "disk-slow leader 300ms",
+                    "clock-drift leader -30%");
+
+    /** One of these is added to a third of the other faults. */
+    private static final List<String> MILD =
+            List.of(
+                    "delay all 10ms, jitter 10ms",
+                    "disk-slow all 10ms",
+                    "clock-jump all +1h, every 500ms",
+                    "clock-offset all -10m");
+
+    public FaultScript script() {
+        return ScriptParser.parse("%s --seed %d".formatted(NAME, seed), text());
+    }
+
+    public String text() {
+        var random = new SplittableRandom(seed);
+        var text = new StringBuilder("about: Random faults, seed %d.%n".formatted(seed));
+        for (long at = 3, round = 0; round == 0 || at + 4 <= length.toSeconds(); round++) {
+            var fault = pick(round % 2 == 0 ? DISRUPTIVE : OTHERS, random).orElse("kill leader");
+            // etcd 3.4 may expire a lease early if paused for longer than its TTL.
+            int seconds = fault.startsWith("pause") ? 3 : random.nextInt(3, 6);
+            var mild = pick(MILD, random).filter(_ -> random.nextInt(3) == 0);
+            for (var each : Stream.concat(mild.stream(), Stream.of(fault)).toList()) {
+                text.append("at %ds: %s, for %ds%n".formatted(at, each, seconds));
+            }
+            at += seconds + random.nextInt(2, 4);
+        }
+        return text.toString();
+    }
+
+    private Optional<String> pick(List<String> faults, RandomGenerator random) {
+        var candidates = faults.stream().filter(it -> supported.test(FaultSpec.parse(it))).toList();
+        return candidates.isEmpty()
+                ? Optional.empty()
+                : Optional.of(candidates.get(random.nextInt(candidates.size())));
+    }
+}

@@ -1,0 +1,46 @@
+package turtlelab.labctl.incident.scenario;
+
+import java.util.List;
+import java.util.Optional;
+import turtlelab.labctl.cert.CertDefect;
+import turtlelab.labctl.fault.KillFault;
+import turtlelab.labctl.incident.canary.ShopStore;
+import turtlelab.labctl.lab.action.LabCertificates;
+
+/** The {@code midnight} scenario: all peer certificates expire, and then a follower restarts. */
+final class CertExpiryScenario implements IncidentScenario {
+    @Override
+    public IncidentContext setUp(ScenarioSetup scenarioSetup) throws InterruptedException {
+        var context = scenarioSetup.healthy(lab -> lab.withTls(true));
+        var lab = context.lab();
+        var certificates = new LabCertificates(lab);
+        certificates
+                .named(lab.lab().nodes().stream().map(it -> it.name() + "-peer").toList())
+                .forEach(it -> lab.authority().invalidate(it, CertDefect.EXPIRED));
+        certificates.deliver();
+        new KillFault(lab, context.node()).inject();
+        lab.launch(context.node());
+        return context;
+    }
+
+    @Override
+    public boolean hasSymptoms(IncidentContext context) {
+        return context.status(context.node()).filter(it -> !it.knowsALeader()).isPresent()
+                && context.hasLogged(context.node(), "expired")
+                && context.store(context.other()).put(ShopStore.PRICE, "12");
+    }
+
+    @Override
+    public Optional<String> unrepaired(IncidentContext context) {
+        return IncidentContext.problemIf(
+                context.lab().lab().tls()
+                        && new LabCertificates(context.lab())
+                                .inspect().stream().anyMatch(it -> !it.defect().isEmpty()),
+                "Writes are acknowledged, but not every turtle would come back from a restart.");
+    }
+
+    @Override
+    public List<String> solution(IncidentContext context) {
+        return List.of("certs renew");
+    }
+}

@@ -1,0 +1,44 @@
+package turtlelab.labctl.lab.preflight;
+
+import java.util.Locale;
+
+/**
+ * The result of one check.
+ *
+ * @param fix the fix; empty if none is needed
+ */
+public record Diagnostic(Level level, String what, String fix) {
+
+    /** The severity. */
+    public enum Level {
+        OK,
+        /** Worth knowing; the lab works. */
+        NOTE,
+        /** The lab will not work. */
+        PROBLEM;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** A passed check. */
+    public static Diagnostic ok(String what) {
+        return new Diagnostic(Level.OK, what, "");
+    }
+
+    /** An informational note. */
+    public static Diagnostic note(String what, String fix) {
+        return new Diagnostic(Level.NOTE, what, fix);
+    }
+
+    /** A problem that keeps the lab from working. */
+    public static Diagnostic problem(String what, String fix) {
+        return new Diagnostic(Level.PROBLEM, what, fix);
+    }
+
+    public boolean isProblem() {
+        return level == Level.PROBLEM;
+    }
+}

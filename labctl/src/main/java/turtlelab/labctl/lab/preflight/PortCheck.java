@@ -1,0 +1,30 @@
+package turtlelab.labctl.lab.preflight;
+
+import java.net.InetSocketAddress;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A check that a port can be bound on an address.
+ *
+ * @param owner the name of the future listener
+ */
+public record PortCheck(String owner, String address, int port) {
+
+    /**
+     * Reports whether the port is free, or which process holds it.
+     *
+     * @param alternative an alternative to stopping that process; may be empty
+     */
+    public Diagnostic check(String alternative) {
+        var what = "%s: %s:%d".formatted(owner, address, port);
+        if (LoopbackAddresses.canListen(address, port)) {
+            return Diagnostic.ok(what + " is free");
+        }
+        var holder = PortHolder.of(new InetSocketAddress(address, port));
+        var fixes = Stream.concat(holder.map(PortHolder::fix).stream(), Stream.of(alternative));
+        return Diagnostic.problem(
+                what + holder.map(it -> " is held by " + it.name()).orElse(" cannot be used"),
+                fixes.filter(it -> !it.isEmpty()).collect(Collectors.joining(", or ")));
+    }
+}

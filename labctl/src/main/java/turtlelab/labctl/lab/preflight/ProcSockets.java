@@ -1,0 +1,83 @@
+package turtlelab.labctl.lab.preflight;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A reader of this machine's TCP sockets and their owners (proc(5)). */
+public final class ProcSockets {
+
+    private static final List<Path> TABLES =
+            List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"));
+    private static final Pattern SPACES = Pattern.compile(" +");
+    private static final int FIELDS = 10;
+
+    private ProcSockets() {}
+
+    /** A line of a table. */
+    record Row(String local, String remote, String state, String user, String inode) {
+
+        boolean isHeldBy(long pid) {
+            return filesOf(pid).contains(file());
+        }
+
+        /** The target of the links to this socket in {@code /proc/PID/fd}. */
+        String file() {
+            return "socket:[" + inode + "]";
+        }
+    }
+
+    /** The targets of a process's file descriptors. */
+    static List<String> filesOf(long pid) {
+        try (var files = Files.list(Path.of("/proc/" + pid + "/fd"))) {
+            return files.map(ProcSockets::target).toList();
+        } catch (IOException | UncheckedIOException _) { // another user's, or gone
+            return List.of();
+        }
+    }
+
+    private static String target(Path descriptor) {
+        try {
+            return Files.readSymbolicLink(descriptor).toString();
+        } catch (IOException _) { // closed meanwhile
+            return "";
+        }
+    }
+
+    static boolean areListed() {
+        return Files.exists(TABLES.getFirst());
+    }
+
+    static Optional<Row> find(Predicate<Row> wanted) {
+        return rows().filter(wanted).findFirst();
+    }
+
+    static Stream<Row> rows() {
+        return TABLES.stream().flatMap(it -> rowsOf(it).stream());
+    }
+
+    private static List<Row> rowsOf(Path table) {
+        try (var lines = Files.lines(table)) {
+            return lines.skip(1)
+                    .map(line -> SPACES.split(line.strip(), FIELDS + 1))
+                    .filter(it -> it.length >= FIELDS)
+                    .map(it -> new Row(it[1], it[2], it[3], it[7], it[9]))
+                    .toList();
+        } catch (IOException | UncheckedIOException _) {
+            return List.of();
+        }
+    }
+
+    /** As the kernel writes it on little-endian machines: 127.0.0.2:80 is 0200007F:0050. */
+    static String encode(InetSocketAddress address) {
+        byte[] raw = address.getAddress().getAddress();
+        return "%02X%02X%02X%02X:%04X".formatted(raw[3], raw[2], raw[1], raw[0], address.getPort());
+    }
+}

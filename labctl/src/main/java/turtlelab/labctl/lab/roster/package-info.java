@@ -1,7 +1,0 @@
-/**
- * The registry of all labs on this machine, across users and directories.
- */
-@NullMarked
-package turtlelab.labctl.lab.roster;
-
-import org.jspecify.annotations.NullMarked;

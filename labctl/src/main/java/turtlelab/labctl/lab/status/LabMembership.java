@@ -1,0 +1,163 @@
+package turtlelab.labctl.lab.status;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import turtlelab.common.client.PeerPortClient;
+import turtlelab.common.client.RemoteMember;
+import turtlelab.common.quorum.Voters;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.cert.CertSubject;
+import turtlelab.labctl.client.NodeResult;
+import turtlelab.labctl.lab.LiveLab;
+
+/**
+ * The cluster's member list as one member reports it on its peer port, which works without a
+ * leader. It may differ from the lab's nodes.
+ */
+public record LabMembership(LiveLab lab, NodeSpec source, List<RemoteMember> members) {
+
+    static final String OTHER_CLUSTER = "it belongs to another cluster";
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+    public LabMembership {
+        members = List.copyOf(members);
+    }
+
+    /** The membership according to this node; empty if it does not report one. */
+    public static Optional<LabMembership> fetch(LiveLab lab, NodeSpec source) {
+        return port(lab, source)
+                .members()
+                .filter(members -> !members.isEmpty())
+                .map(members -> new LabMembership(lab, source, members));
+    }
+
+    /** From the client API of a voter; throws {@link LabException} when that fails. */
+    public static LabMembership require(LiveLab lab, NodeSpec source) {
+        return switch (lab.client(source)
+                .call(
+                        "/v3/cluster/member/list",
+                        Map.of(),
+                        it -> PeerPortClient.read(it.path("members"), "ID"))) {
+            case NodeResult.Success<List<RemoteMember>>(var members) ->
+                    new LabMembership(lab, source, members);
+            case NodeResult.Failure<List<RemoteMember>>(var why) ->
+                    throw new LabException(LabException.Kind.UNAVAILABLE, why);
+        };
+    }
+
+    private static PeerPortClient port(LiveLab lab, NodeSpec node) {
+        var url = lab.lab().url(lab.driver().endpoint(node, lab.lab().ports().peer()));
+        return new PeerPortClient(url, TIMEOUT, lab.tls(CertSubject.LABCTL_PEER));
+    }
+
+    /** An error if the node's cluster ID differs from the source's; empty if equal or unknown. */
+    Optional<String> clusterMismatch(NodeSpec node) {
+        try {
+            var its = port(lab, node).clusterId();
+            var ours = port(lab, source).clusterId();
+            return its.equals(ours)
+                    ? Optional.empty()
+                    : Optional.of(
+                            "%s, %s, and %s to %s: see `labctl doctor`"
+                                    .formatted(OTHER_CLUSTER, its, source.name(), ours));
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * The fix for a node that is missing from another node's member list; empty if it is a member.
+     */
+    public static Optional<String> nonMemberFix(LiveLab lab, NodeSpec node) {
+        return lab.lab().nodes().stream()
+                .filter(other -> !other.equals(node))
+                .flatMap(other -> fetch(lab, other).stream())
+                .filter(known -> !known.has(node))
+                .findFirst()
+                .map(_ -> nonMemberError(node));
+    }
+
+    /** Whether the node is a member. */
+    public boolean has(NodeSpec node) {
+        return members.stream().anyMatch(member -> matches(member, node));
+    }
+
+    /**
+     * A message if too few voters run to elect a leader; empty if they form a quorum.
+     *
+     * @param running the running nodes of the lab; members outside the lab are probed
+     */
+    public Optional<String> quorumShortfall(List<NodeSpec> running) {
+        return quorumShortfall(runningVoters(running).size(), voters().size());
+    }
+
+    public List<RemoteMember> voters() {
+        return members.stream().filter(member -> !member.learner()).toList();
+    }
+
+    public boolean isVoter(NodeSpec node) {
+        return voters().stream().anyMatch(member -> matches(member, node));
+    }
+
+    /**
+     * The names of the voters among these nodes, and the IDs of responding voters outside the lab.
+     */
+    public List<String> runningVoters(List<NodeSpec> running) {
+        var outside =
+                voters().stream()
+                        .filter(it -> !isAmong(it, lab.lab().nodes()) && responds(it))
+                        .map(it -> Long.toHexString(it.id()));
+        return Stream.concat(running.stream().filter(this::isVoter).map(NodeSpec::name), outside)
+                .toList();
+    }
+
+    /** The input of the quorum guard, given the lab's healthy nodes. */
+    public Voters count(List<NodeSpec> healthy) {
+        int started = (int) voters().stream().filter(it -> !it.name().isEmpty()).count();
+        return new Voters(started, voters().size() - started, runningVoters(healthy).size());
+    }
+
+    /** The same for the given numbers of running and total voters. */
+    public static Optional<String> quorumShortfall(long up, int voters) {
+        return up >= Voters.quorum(voters)
+                ? Optional.empty()
+                : Optional.of(
+                        "%d of %d members run; a quorum needs %d"
+                                .formatted(up, voters, Voters.quorum(voters)));
+    }
+
+    private boolean isAmong(RemoteMember member, List<NodeSpec> nodes) {
+        return nodes.stream().anyMatch(node -> matches(member, node));
+    }
+
+    private boolean responds(RemoteMember member) {
+        return member.peerUrls().stream()
+                .map(lab::route)
+                .anyMatch(
+                        url ->
+                                new PeerPortClient(url, TIMEOUT, lab.tls(CertSubject.LABCTL_PEER))
+                                        .members()
+                                        .isPresent());
+    }
+
+    /**
+     * Matches by name; a member that has not published one matches by the address or host name in
+     * its URL.
+     */
+    private boolean matches(RemoteMember member, NodeSpec node) {
+        return member.name().equals(node.name())
+                || member.peerUrls().contains(lab.urls(node).peer())
+                || member.peerUrls().stream().anyMatch(it -> it.contains("/" + node.name() + "."));
+    }
+
+    /** The error and the fix for a node that is not a member. */
+    static String nonMemberError(NodeSpec node) {
+        return "it is not a member of the cluster: run `labctl replace %s`".formatted(node.name());
+    }
+}

@@ -1,7 +1,0 @@
-/**
- * Inspection of Raft state and relay traffic in a running lab, and control of its clock speed.
- */
-@NullMarked
-package turtlelab.labctl.motion;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * A TCP proxy that applies faults to each direction, and observes or holds Raft messages.
- */
-@NullMarked
-package turtlelab.labctl.relay;
-
-import org.jspecify.annotations.NullMarked;

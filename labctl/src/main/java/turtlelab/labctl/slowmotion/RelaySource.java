@@ -1,0 +1,85 @@
+package turtlelab.labctl.slowmotion;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import turtlelab.classroom.event.LabEvent;
+import turtlelab.classroom.event.LabEventSource;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.labctl.fault.daemon.RelayControlClient;
+import turtlelab.labctl.fault.relay.MessageEvent;
+import turtlelab.labctl.fault.relay.RelayLink;
+import turtlelab.labctl.fault.relay.TrafficObserver;
+import turtlelab.labctl.lab.LiveLab;
+
+/**
+ * An event source for the messages and bytes at the lab's relays. It reconnects when the fault
+ * daemon restarts.
+ */
+record RelaySource(Supplier<LiveLab> lab) implements LabEventSource {
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+    private static final Duration SLOW_INTERVAL = Duration.ofMillis(500);
+
+    @Override
+    public void follow(Consumer<LabEvent> listener) throws InterruptedException {
+        while (true) {
+            var held = new HashMap<Long, MessageEvent>();
+            try (var control = new RelayControlClient(lab.get().faultDaemon())) {
+                while (true) {
+                    var traffic = control.pollTraffic();
+                    emit(traffic, held, listener);
+                    lab.get().time().pause(traffic.races() ? SLOW_INTERVAL : POLL_INTERVAL);
+                }
+            } catch (IOException _) { // the fault daemon is gone, and its held messages with it
+                if (!Thread.currentThread().isInterrupted()) {
+                    held.values().forEach(it -> listener.accept(event(it.lost())));
+                }
+            }
+            lab.get().time().pause(SLOW_INTERVAL);
+        }
+    }
+
+    private void emit(
+            TrafficObserver.Update traffic,
+            Map<Long, MessageEvent> held,
+            Consumer<LabEvent> listener) {
+        var nodes = lab.get().lab().nodes().stream().map(NodeSpec::name).toList();
+        Predicate<RelayLink> isOurs = it -> nodes.contains(it.from()) && nodes.contains(it.to());
+        for (var message : traffic.messages()) {
+            if (held.remove(message.number()) != null || isOurs.test(message.link())) {
+                if (message.fate() == MessageEvent.Status.HELD) {
+                    held.put(message.number(), message);
+                }
+                listener.accept(event(message));
+            }
+        }
+        traffic.flows().stream()
+                .filter(it -> isOurs.test(it.link()))
+                .map(
+                        it ->
+                                new LabEvent.Flow(
+                                        it.link().from(), it.link().to(), it.kinds(), it.bytes()))
+                .forEach(listener);
+    }
+
+    private static LabEvent event(MessageEvent message) {
+        return new LabEvent.Message(
+                message.number(),
+                message.link().from(),
+                message.link().to(),
+                message.kind(),
+                message.term(),
+                message.index(),
+                message.entries(),
+                message.sent(),
+                Optional.of(message.arrives())
+                        .filter(_ -> message.fate() == MessageEvent.Status.PASSED),
+                LabEvent.Delivery.valueOf(message.fate().name()));
+    }
+}

@@ -1,7 +1,0 @@
-/**
- * The lab's background daemon: it relays links, applies faults, and heals them when they expire.
- */
-@NullMarked
-package turtlelab.labctl.warden;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,35 @@
+package turtlelab.labctl.architecture;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import turtlelab.common.architecture.LayeringRules;
+import turtlelab.common.architecture.PackageLayers;
+
+/** Tests the allowed dependencies between labctl's packages. */
+class ArchitectureTest implements LayeringRules {
+
+    private static final PackageLayers LAYERS =
+            PackageLayers.of(
+                    "turtlelab.labctl.",
+                    List.of("aot"),
+                    List.of("cli"),
+                    List.of("lesson", "incident", "view"),
+                    List.of("slowmotion"),
+                    List.of("bench", "check", "compare", "doctor", "install", "quorum"),
+                    List.of("dns", "discovery", "join", "auto"),
+                    List.of("fault"),
+                    List.of("lab"),
+                    List.of("client", "cert"),
+                    List.of("setting"),
+                    List.of("render"));
+
+    @Override
+    public PackageLayers layers() {
+        return LAYERS;
+    }
+
+    @Test
+    void onlyBenchAndAotTrainingUseGrpc() {
+        LAYERS.only(List.of("bench", "aot"), "io.etcd..", "io.grpc..").check(LAYERS.classes());
+    }
+}

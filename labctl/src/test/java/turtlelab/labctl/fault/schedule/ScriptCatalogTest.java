@@ -1,0 +1,93 @@
+package turtlelab.labctl.fault.schedule;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import turtlelab.labctl.fault.model.EffectiveFaults;
+import turtlelab.labctl.fault.model.Fault;
+import turtlelab.labctl.fault.model.TargetResolver;
+
+class ScriptCatalogTest {
+    @TempDir Path folder;
+
+    private FaultScript saved(String text, Charset charset) throws IOException {
+        Files.writeString(folder.resolve("s.yaml"), text, charset);
+        return new ScriptCatalog(folder).script("s.yaml");
+    }
+
+    private static RandomScript random(long seed) {
+        return new RandomScript(seed, Duration.ofMinutes(5), _ -> true);
+    }
+
+    @Test
+    void aScriptIsReadAsPeopleSaveIt() throws Exception {
+        var plain = saved("at 9s: heal\nat 1s: kill a, for 2s\nat 1s: pause b\n", UTF_8);
+        assertThat(plain.steps())
+                .extracting(FaultScript.Step::location)
+                .containsExactly("s.yaml:2", "s.yaml:3", "s.yaml:1");
+        var typed =
+                List.of(
+                        "- At 9 s: Heal # all",
+                        "\tat\u00A01s : “kill a, for 2s”",
+                        "at 1s:'pause b'  ");
+        assertThat(saved(String.join("\r\n", typed), StandardCharsets.UTF_16)).isEqualTo(plain);
+    }
+
+    @Test
+    void anErrorIsReportedWithItsLine() {
+        assertThatThrownBy(() -> saved("# mine\nat 1s: kil a", UTF_8))
+                .hasMessage("s.yaml:2: there is no fault 'kil': did you mean 'kill'?");
+    }
+
+    @Test
+    void aMisspeltNameLeadsToTheRightOne() {
+        assertThatThrownBy(() -> new ScriptCatalog(folder).script("splitbrain"))
+                .hasMessageContaining("'split-brain'");
+    }
+
+    @Test
+    void everyBuiltInScriptHasADescription() {
+        assertThat(new ScriptCatalog(folder).builtIn())
+                .hasSizeGreaterThan(11)
+                .allMatch(it -> it.about().endsWith("."));
+    }
+
+    @Test
+    void aSeedAlwaysMakesTheSameScript() {
+        assertThat(random(1).script()).isEqualTo(random(1).script());
+        assertThat(random(1).text().lines().skip(1).toList())
+                .isNotEqualTo(random(2).text().lines().skip(1).toList());
+    }
+
+    @Test
+    void randomFaultsLeaveAMajority() {
+        var nodes = List.of("a", "b", "c");
+        for (int seed = 0; seed < 20; seed++) {
+            var struck = new ArrayList<Fault>();
+            for (var step : random(seed).script().steps()) {
+                long now = step.at().toMillis();
+                struck.add(new TargetResolver(nodes).fault(step.spec().orElseThrow(), 1, now));
+                assertThat(new EffectiveFaults(struck, now).largestGroup(nodes))
+                        .as(step.location())
+                        .isGreaterThan(1);
+            }
+        }
+    }
+
+    @Test
+    void anOpenEndedLastFaultLastsTenSeconds() throws IOException {
+        assertThat(saved("at 1s: kill a", UTF_8).length()).hasSeconds(11);
+        assertThat(saved("at 1s: kill a\nat 3s: heal", UTF_8).length()).hasSeconds(3);
+    }
+}

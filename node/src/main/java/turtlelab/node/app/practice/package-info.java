@@ -1,7 +1,0 @@
-/**
- * The client side of the AOT training run, in its own process to keep its classes out of the cache.
- */
-@NullMarked
-package turtlelab.node.app.practice;
-
-import org.jspecify.annotations.NullMarked;

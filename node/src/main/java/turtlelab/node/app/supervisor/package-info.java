@@ -1,7 +1,0 @@
-/**
- * Readiness and shutdown notifications to the service manager that started this process.
- */
-@NullMarked
-package turtlelab.node.app.supervisor;
-
-import org.jspecify.annotations.NullMarked;

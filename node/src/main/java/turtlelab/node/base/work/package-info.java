@@ -1,7 +1,0 @@
-/**
- * Background workers and tasks, on real threads or on a simulation's single thread.
- */
-@NullMarked
-package turtlelab.node.base.work;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * The write-ahead log: Raft's hard state and entries in checksummed segments on disk.
- */
-@NullMarked
-package turtlelab.node.consensus.log;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * Pure trackers of votes, replication progress, read rounds, duplicates and ticks.
- */
-@NullMarked
-package turtlelab.node.consensus.raft.tally;
-
-import org.jspecify.annotations.NullMarked;

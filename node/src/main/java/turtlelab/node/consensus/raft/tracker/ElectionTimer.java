@@ -1,0 +1,54 @@
+package turtlelab.node.consensus.raft.tracker;
+
+import java.util.random.RandomGenerator;
+
+/** A tick counter for the election timeout, which is randomized on each reset. */
+public final class ElectionTimer {
+    private final int electionTicks;
+    private final int heartbeatTicks;
+    private final RandomGenerator random;
+    private int elapsed;
+    private int timeout;
+
+    public ElectionTimer(int electionTicks, int heartbeatTicks, RandomGenerator random) {
+        this.electionTicks = electionTicks;
+        this.heartbeatTicks = heartbeatTicks;
+        this.random = random;
+        reset();
+    }
+
+    public void reset() {
+        elapsed = 0;
+        timeout = electionTicks + random.nextInt(electionTicks);
+    }
+
+    public int elapsed() {
+        return elapsed;
+    }
+
+    /** How many ticks this timeout has. */
+    public int timeout() {
+        return timeout;
+    }
+
+    /** Counts one tick; true when the timeout is over, which starts the next one. */
+    public boolean tick() {
+        elapsed++;
+        if (elapsed < timeout) {
+            return false;
+        }
+        reset();
+        return true;
+    }
+
+    /** Leaves only a few heartbeat intervals, for when there is probably no leader. */
+    public void shorten() {
+        int left = heartbeatTicks + random.nextInt(2 * heartbeatTicks);
+        elapsed = Math.max(elapsed, timeout - left);
+    }
+
+    /** The next tick ends the timeout. */
+    public void expire() {
+        elapsed = timeout;
+    }
+}

@@ -1,7 +1,0 @@
-/**
- * Connection multiplexing: several protocols on one socket, detected by their first bytes.
- */
-@NullMarked
-package turtlelab.node.front;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,24 @@
+package turtlelab.node.grpc;
+
+import turtlelab.node.state.ResponseBudget;
+
+/**
+ * A reservation for a response's memory. The code that sends or discards the response closes it.
+ * Closing is idempotent. Thread-safe.
+ */
+public interface MemoryReservation extends ResponseBudget, AutoCloseable {
+    /** No reservation, for responses that are always small. */
+    MemoryReservation NONE =
+            new MemoryReservation() {
+                @Override
+                public boolean tryReserve(long bytes) {
+                    return true;
+                }
+
+                @Override
+                public void close() {}
+            };
+
+    @Override
+    void close();
+}

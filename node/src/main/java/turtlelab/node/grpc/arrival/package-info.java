@@ -1,7 +1,0 @@
-/**
- * Admission control for HTTP/2 requests: memory is reserved by declared length, before reading.
- */
-@NullMarked
-package turtlelab.node.grpc.arrival;
-
-import org.jspecify.annotations.NullMarked;

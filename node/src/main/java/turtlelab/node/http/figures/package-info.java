@@ -1,7 +1,0 @@
-/**
- * The {@code /metrics} endpoint and its metric groups, under etcd's names.
- */
-@NullMarked
-package turtlelab.node.http.figures;
-
-import org.jspecify.annotations.NullMarked;

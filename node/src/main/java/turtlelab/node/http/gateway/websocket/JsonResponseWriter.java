@@ -1,0 +1,20 @@
+package turtlelab.node.http.gateway.websocket;
+
+import java.io.IOException;
+
+/** A destination for the JSON responses of a call. Used only by the call's writer thread. */
+public interface JsonResponseWriter {
+
+    /** Writes and flushes a response. */
+    void write(String json) throws IOException, InterruptedException;
+
+    /** Writes an error as the last response. */
+    void fail(int httpStatus, String json) throws IOException, InterruptedException;
+
+    /**
+     * Whether the client is known to have disconnected.
+     *
+     * @param isReaderDone whether the reader thread has finished
+     */
+    boolean isDisconnected(boolean isReaderDone);
+}

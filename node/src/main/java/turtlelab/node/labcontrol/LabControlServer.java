@@ -1,0 +1,142 @@
+package turtlelab.node.labcontrol;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.IoErrors;
+import turtlelab.common.labclock.LabClock;
+import turtlelab.common.labcontrol.ControlSocketServer;
+import turtlelab.common.labcontrol.LabSocket;
+import turtlelab.common.labcontrol.NodeFaults;
+import turtlelab.node.base.TimeSource;
+
+/**
+ * The control server through which a lab injects disk and clock faults. Outside a lab it provides
+ * the real disk and clock.
+ */
+public final class LabControlServer {
+
+    /** The subcommand by which a lab reaches the socket on another machine. */
+    public static final String COMMAND = "lab-switch";
+
+    private static final Logger LOG = LoggerFactory.getLogger(LabControlServer.class);
+
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(30);
+
+    private final boolean isEnabled;
+    private final FaultyTime time = new FaultyTime(TimeSource.SYSTEM);
+    private final FaultyDisk disk = new FaultyDisk(Clock.SYSTEM);
+    private final Optional<LabTime> labTime;
+
+    /** A handler of the requests that set no fault, such as a {@link RaftInspector}. */
+    public interface Inspector {
+        String handle(String request, boolean followsLab) throws IOException;
+    }
+
+    public LabControlServer(Map<String, String> environment) {
+        isEnabled = "on".equals(environment.get(LabSocket.VARIABLE));
+        labTime =
+                Optional.ofNullable(environment.get(LabClock.VARIABLE))
+                        .filter(_ -> isEnabled)
+                        .map(file -> new LabTime(time, clockIn(Path.of(file))));
+    }
+
+    /**
+     * Fails instead of falling back: a real-time node among slowed ones would expire their leases.
+     */
+    private static LabClock clockIn(Path file) {
+        try {
+            return LabClock.open(file, Clock.SYSTEM);
+        } catch (IOException e) {
+            throw new UncheckedIOException("the lab's clock " + file + " cannot be read", e);
+        }
+    }
+
+    public TimeSource time() {
+        if (labTime.isPresent()) {
+            return labTime.get();
+        }
+        return isEnabled ? time : TimeSource.SYSTEM;
+    }
+
+    public DiskLayer disk() {
+        return isEnabled ? disk : DiskLayer.PLAIN;
+    }
+
+    /** Listens in the locked data directory until the process exits. */
+    public void listenIn(Path data, Inspector inspector) {
+        if (!isEnabled) {
+            return;
+        }
+        var socket = new LabSocket(data);
+        try {
+            disk.changeMetadata(() -> {}); // a power loss never undoes the bootstrap
+            var server = socket.listen();
+            socket.file().toFile().deleteOnExit();
+            ControlSocketServer.open(
+                    "lab-control", server, () -> request -> handle(request, inspector));
+        } catch (IOException e) {
+            LOG.warn(
+                    "cannot open the lab control socket for disk and clock faults: {}: {}",
+                    socket.file(),
+                    IoErrors.describe(e));
+        }
+    }
+
+    private String handle(String request, Inspector inspector) throws IOException {
+        if (request.equals(LabSocket.POWER_LOSS)) {
+            losePower();
+            return LabSocket.DONE;
+        }
+        var faults = NodeFaults.parse(request);
+        faults.ifPresent(this::set);
+        return faults.isPresent() ? LabSocket.DONE : inspector.handle(request, labTime.isPresent());
+    }
+
+    /** The caller sends SIGKILL next. If it dies first, this process must not hang for ever. */
+    private void losePower() throws IOException {
+        CompletableFuture.delayedExecutor(KILL_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                .execute(() -> Runtime.getRuntime().halt(1));
+        LOG.warn("injected power loss: dropped {} unsynced writes", disk.unsynced().losePower());
+    }
+
+    private void set(NodeFaults faults) {
+        LOG.info("disk and clock faults set by the lab: {}", faults.line());
+        time.set(faults);
+        labTime.ifPresent(it -> it.drift(faults.pace()));
+        disk.set(faults);
+    }
+
+    /**
+     * Forwards a line, or stdin for "-", to the node of a data directory. Returns the exit code.
+     */
+    public static int forward(Path data, String line, PrintStream err) {
+        try {
+            if (line.equals("-")) {
+                new LabSocket(data)
+                        .forward(
+                                new BufferedReader(new InputStreamReader(System.in, UTF_8)),
+                                System.out);
+                return 0;
+            }
+            new LabSocket(data).send(line);
+            return 0;
+        } catch (IOException e) {
+            err.println(IoErrors.describe(e));
+            return 1;
+        }
+    }
+}

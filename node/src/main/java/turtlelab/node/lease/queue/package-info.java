@@ -1,7 +1,0 @@
-/**
- * Locks and elections: queues of leased keys, in which the oldest key is the holder.
- */
-@NullMarked
-package turtlelab.node.lease.queue;
-
-import org.jspecify.annotations.NullMarked;

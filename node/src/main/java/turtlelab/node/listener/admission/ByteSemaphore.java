@@ -1,0 +1,115 @@
+package turtlelab.node.listener.admission;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * An asynchronous semaphore over bytes with a FIFO wait queue. Thread-safe, non-blocking, and
+ * lock-free while there are no waiters.
+ */
+public final class ByteSemaphore {
+    private final long capacity;
+    private final int maxWaiters;
+    private final AtomicLong used = new AtomicLong();
+    private final Deque<Waiter> waiting = new ArrayDeque<>();
+    private volatile boolean hasWaiters;
+
+    private record Waiter(long need, CompletableFuture<Boolean> granted) {}
+
+    /**
+     * @param capacity the capacity
+     * @param maxWaiters the queue length at which new waiters are rejected
+     */
+    public ByteSemaphore(long capacity, int maxWaiters) {
+        this.capacity = capacity;
+        this.maxWaiters = maxWaiters;
+    }
+
+    /** The total capacity in bytes. */
+    public long capacity() {
+        return capacity;
+    }
+
+    /** The bytes currently acquired. */
+    public long used() {
+        return used.get();
+    }
+
+    /** Acquires the bytes immediately, ahead of any waiters, or returns false. */
+    public boolean tryAcquire(long more) {
+        long now = used.get();
+        while (more <= capacity - now) {
+            if (used.compareAndSet(now, now + more)) {
+                return true;
+            }
+            now = used.get();
+        }
+        return false;
+    }
+
+    /** Queues for the bytes, which are acquired if the result completes with true. */
+    public CompletableFuture<Boolean> acquire(long need) {
+        var waiter = new Waiter(need, new CompletableFuture<>());
+        synchronized (waiting) {
+            if (waiting.isEmpty() && tryAcquire(need)) {
+                waiter.granted.complete(true);
+            } else if (need > capacity || waiting.size() >= maxWaiters) {
+                waiter.granted.complete(false);
+            } else {
+                waiting.add(waiter);
+                hasWaiters = true;
+            }
+        }
+        if (!waiter.granted.isDone()) {
+            grantWaiters(); // A concurrent release may have missed this waiter.
+        }
+        return waiter.granted;
+    }
+
+    /** Releases bytes and grants them to waiters. */
+    public void release(long counted) {
+        used.addAndGet(-counted);
+        if (hasWaiters) {
+            grantWaiters();
+        }
+    }
+
+    /** Cancels a wait, which may unblock the next waiter. */
+    public void cancel(CompletableFuture<Boolean> granted) {
+        if (granted.complete(false)) {
+            synchronized (waiting) {
+                waiting.removeIf(waiter -> waiter.granted.isDone());
+            }
+            grantWaiters();
+        }
+    }
+
+    private void grantWaiters() {
+        long unclaimed;
+        do {
+            unclaimed = 0;
+            for (var waiter : next()) {
+                if (!waiter.granted.complete(true)) {
+                    unclaimed += waiter.need; // The wait was cancelled.
+                }
+            }
+            used.addAndGet(-unclaimed);
+        } while (unclaimed > 0);
+    }
+
+    private List<Waiter> next() {
+        var served = new ArrayList<Waiter>();
+        synchronized (waiting) {
+            for (var waiter = waiting.peek(); waiter != null && tryAcquire(waiter.need); ) {
+                served.add(waiting.remove());
+                waiter = waiting.peek();
+            }
+            hasWaiters = !waiting.isEmpty();
+        }
+        return served;
+    }
+}

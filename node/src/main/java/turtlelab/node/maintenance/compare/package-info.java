@@ -1,7 +1,0 @@
-/**
- * Corruption detection: compares the members' hashes, identifies corrupt members and raises alarms.
- */
-@NullMarked
-package turtlelab.node.maintenance.compare;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * The HTTP routes of the peer port (member list, promotion, health) and their clients.
- */
-@NullMarked
-package turtlelab.node.peer.http;
-
-import org.jspecify.annotations.NullMarked;

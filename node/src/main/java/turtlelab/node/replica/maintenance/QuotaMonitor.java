@@ -1,0 +1,139 @@
+package turtlelab.node.replica.maintenance;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import turtlelab.node.base.MemberId;
+import turtlelab.node.replica.Outcome;
+import turtlelab.node.state.Command;
+import turtlelab.node.state.Rejection;
+import turtlelab.node.state.alarm.Alarm;
+import turtlelab.node.state.alarm.QuotaCost;
+import turtlelab.node.state.alarm.RaisedAlarm;
+import turtlelab.node.state.mvcc.index.KeyMemory;
+
+/**
+ * A monitor of this member's backend quota and key memory. A command that would exceed them is not
+ * proposed; the alarm it raises then rejects such commands on every member, including those in
+ * flight. Thread-safe.
+ *
+ * <p>The quota counts live data as of the last commit: freed space is reusable without
+ * defragmentation, and commits are frequent.
+ */
+public final class QuotaMonitor {
+    private static final Logger LOG = LoggerFactory.getLogger(QuotaMonitor.class);
+
+    private final RaisedAlarm alarm;
+    private final Limits limits;
+    private final MaintenanceAccess replica;
+    private final Function<Command, CompletableFuture<Outcome>> proposer;
+    private final AtomicBoolean raising = new AtomicBoolean();
+    private final AtomicBoolean warned = new AtomicBoolean();
+
+    /**
+     * The quotas.
+     *
+     * @param fileBytes live data in the state file; negative for no limit
+     * @param keys memory for all keys in the history
+     */
+    public record Limits(long fileBytes, KeyMemory keys) {}
+
+    /**
+     * Creates a monitor.
+     *
+     * @param proposer proposes commands
+     */
+    public QuotaMonitor(
+            MemberId self,
+            Limits limits,
+            MaintenanceAccess replica,
+            Function<Command, CompletableFuture<Outcome>> proposer) {
+        this.alarm = new RaisedAlarm(self, Alarm.NOSPACE);
+        this.limits = limits;
+        this.replica = replica;
+        this.proposer = proposer;
+    }
+
+    /**
+     * The rejection of a command that exceeds the quota. The alarm is active when the future
+     * completes.
+     */
+    public Optional<CompletableFuture<Rejection>> rejection(Command command) {
+        var cost = QuotaCost.of(command);
+        if (cost == 0 || fits(cost)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                isRaised()
+                        ? CompletableFuture.completedFuture(Rejection.NO_SPACE)
+                        : raiseAlarm().thenApply(_ -> Rejection.NO_SPACE));
+    }
+
+    /**
+     * Raises the alarm if commands proposed by other members have filled this one. Timer thread.
+     */
+    public void tick() {
+        if (isRaised()) {
+            return;
+        }
+        warned.set(false);
+        if (!fits(0) && raising.compareAndSet(false, true)) {
+            var _ = raiseAlarm().thenRun(() -> raising.set(false));
+        }
+    }
+
+    private boolean fits(long cost) {
+        return fitsFile(cost) && (!keys().exceeds(limits.keys) || isWaitingForARevision());
+    }
+
+    /**
+     * A compaction keeps keys deleted at exactly its revision. Removing them takes a compaction at
+     * a newer revision, so one more write must be allowed.
+     */
+    private boolean isWaitingForARevision() {
+        var kv = replica.state().kv();
+        return kv.compactedRevision() == kv.revision();
+    }
+
+    private boolean fitsFile(long cost) {
+        return limits.fileBytes < 0 || replica.storage().liveBytes() + cost <= limits.fileBytes;
+    }
+
+    private KeyMemory keys() {
+        return replica.state().kv().memory();
+    }
+
+    private boolean isRaised() {
+        return replica.state().alarms().contains(alarm);
+    }
+
+    private CompletableFuture<Outcome> raiseAlarm() {
+        if (warned.compareAndSet(false, true)) {
+            logWarning();
+        }
+        return proposer.apply(new Command.RaiseAlarm(alarm));
+    }
+
+    private void logWarning() {
+        var keys = keys();
+        if (keys.exceeds(limits.keys)) {
+            LOG.warn(
+                    "no space: the {} keys in the history use {} MB of heap (limit {}) and {} MB"
+                        + " off-heap (limit {}); compact and disarm the alarm, or give this member"
+                        + " a larger heap (TURTLED_HEAP)",
+                    replica.state().kv().keys(),
+                    keys.heapBytes() >> 20,
+                    limits.keys.heapBytes() >> 20,
+                    keys.offHeapBytes() >> 20,
+                    limits.keys.offHeapBytes() >> 20);
+        } else {
+            LOG.warn(
+                    "no space: the state file has reached its quota of {} bytes; compact and disarm"
+                            + " the alarm, or raise --quota-backend-bytes",
+                    limits.fileBytes);
+        }
+    }
+}

@@ -1,7 +1,0 @@
-/**
- * The v3 MVCC store: multiple versions of each key, by revision.
- */
-@NullMarked
-package turtlelab.node.state.kv;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,262 @@
+package turtlelab.node.state.mvcc;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import turtlelab.node.base.Bytes;
+import turtlelab.node.state.KvCounters;
+import turtlelab.node.state.Rejection;
+import turtlelab.node.state.ResponseBudget;
+import turtlelab.node.state.mvcc.index.KeyHistory;
+import turtlelab.node.state.mvcc.index.KeyIndex;
+import turtlelab.node.state.mvcc.index.PackedRevision;
+
+/**
+ * A reader for one request's ranges and transaction compares. It limits the total size of the
+ * response. Not thread-safe.
+ */
+final class KvReader {
+    /** The response bytes per version besides its key and value. */
+    static final int OVERHEAD = 64;
+
+    private final KeyIndex index;
+    private final RevisionTable revisionTable;
+    private final ResponseBudget budget;
+    private final KvCounters.RequestCounter counter;
+    private long bytesLeft;
+    private boolean overBudget;
+
+    /**
+     * @param maxResponseBytes the limit on keys and values in the response; 0 if no client waits
+     * @param budget the budget shared with other responses
+     */
+    @SuppressWarnings("ReferenceEquality") // A sentinel means that no client waits.
+    KvReader(Sources sources, long maxResponseBytes, ResponseBudget budget) {
+        this.index = sources.index;
+        this.revisionTable = sources.revisionTable;
+        this.counter = sources.counters.forRequest();
+        this.budget = budget;
+        this.bytesLeft = budget.equals(ResponseBudget.NO_RESPONSE) ? 0 : maxResponseBytes;
+    }
+
+    /** What all readers of a store share. */
+    record Sources(KeyIndex index, RevisionTable revisionTable, KvCounters counters) {}
+
+    /** Thrown when the response exceeds its limit. */
+    static final class TooLargeException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        TooLargeException() {
+            super(null, null, false, false);
+        }
+    }
+
+    /** Whether data for the response should still be read. */
+    boolean isResponding() {
+        return bytesLeft > 0;
+    }
+
+    /** The rejection, if the response did not fit. */
+    Optional<Rejection> overflow() {
+        if (bytesLeft >= 0) {
+            return Optional.empty();
+        }
+        return Optional.of(overBudget ? Rejection.ANSWERS_CROWDED : Rejection.ANSWER_TOO_LARGE);
+    }
+
+    /** Reserves space in the response; false if none is left. */
+    boolean tryReserve(KeyValue version) {
+        if (bytesLeft > 0) {
+            var size = OVERHEAD + version.key().length() + version.value().length();
+            overBudget = size < bytesLeft && !budget.tryReserve(size);
+            bytesLeft = overBudget || size == bytesLeft ? -1 : bytesLeft - size;
+        }
+        return bytesLeft > 0;
+    }
+
+    /** The readable revisions: the newest, and the oldest that is still complete. */
+    record Window(long revision, long compacted) {
+        /** The rejection of a read at a revision (0 or less for the newest). */
+        Optional<Rejection> rejection(long requested) {
+            if (requested > revision) {
+                return Optional.of(Rejection.FUTURE_REVISION);
+            }
+            return requested > 0 && requested < compacted
+                    ? Optional.of(Rejection.COMPACTED)
+                    : Optional.empty();
+        }
+    }
+
+    /** Thrown when a compaction removed a version before the reader loaded it. */
+    static final class CompactedException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        CompactedException() {
+            super(null, null, false, false);
+        }
+    }
+
+    /**
+     * Reads a range whose revision is {@link Window#rejection not rejected}.
+     *
+     * @throws TooLargeException if it does not fit into the response
+     */
+    KvResult.Ranged range(Operation.Range requested, Window window) {
+        var options = requested.options();
+        var revision = options.revision() > 0 ? options.revision() : window.revision;
+        if (options.countOnly()) {
+            var count = new Matches(0);
+            walk(requested.range(), revision, count);
+            return new KvResult.Ranged(List.of(), count.total, false, window.revision);
+        }
+        if (RangeSelector.isNeededFor(options)) {
+            return select(requested.range(), revision, options, window);
+        }
+        var limit = options.limit() <= 0 ? Long.MAX_VALUE : options.limit();
+        var matches = new Matches(Math.min(limit, bytesLeft / OVERHEAD + 1));
+        walk(requested.range(), revision, matches);
+        var found = load(matches.positions, options);
+        return new KvResult.Ranged(
+                found, matches.total, matches.total > found.size(), window.revision);
+    }
+
+    private KvResult.Ranged select(
+            KeyRange range, long revision, RangeOptions options, Window window) {
+        var rangeSelector = new RangeSelector(options, this::load, bytesLeft);
+        walk(range, revision, rangeSelector);
+        if (!rangeSelector.mayFit()) {
+            bytesLeft = -1;
+            throw new TooLargeException();
+        }
+        return new KvResult.Ranged(
+                load(rangeSelector.positions(), options),
+                rangeSelector.total(),
+                rangeSelector.hasMore(),
+                window.revision);
+    }
+
+    KeyIndex index() {
+        return index;
+    }
+
+    RevisionTable revisions() {
+        return revisionTable;
+    }
+
+    KvCounters.RequestCounter counter() {
+        return counter;
+    }
+
+    /** Whether all compares hold. */
+    boolean holds(List<Compare> compares, Window window) {
+        return compares.stream().allMatch(compare -> holds(compare, window));
+    }
+
+    /** The key's version now; null when it does not exist. */
+    @Nullable KeyValue current(Bytes key) {
+        var history = index.get(key);
+        return history == null || !history.isLive() ? null : load(history.newest(), true);
+    }
+
+    private boolean holds(Compare compare, Window window) {
+        counter.range();
+        var matches = new Matches(Long.MAX_VALUE);
+        walk(compare.range(), window.revision, matches);
+        if (matches.positions.isEmpty()) {
+            return !(compare.operand() instanceof Compare.Operand.Value)
+                    && holds(compare, Missing.KEY);
+        }
+        var withValue = compare.operand() instanceof Compare.Operand.Value;
+        return matches.positions.stream()
+                .allMatch(position -> holds(compare, load(position, withValue)));
+    }
+
+    private static boolean holds(Compare compare, KeyValue stored) {
+        var order =
+                switch (compare.operand()) {
+                    case Compare.Operand.Version(var version) ->
+                            Long.compare(stored.version(), version);
+                    case Compare.Operand.CreateRevision(var revision) ->
+                            Long.compare(stored.createRevision(), revision);
+                    case Compare.Operand.ModRevision(var revision) ->
+                            Long.compare(stored.modRevision(), revision);
+                    case Compare.Operand.Value(var value) -> stored.value().compareTo(value);
+                    case Compare.Operand.Lease(var lease) -> Long.compare(stored.lease(), lease);
+                };
+        return switch (compare.relation()) {
+            case EQUAL -> order == 0;
+            case NOT_EQUAL -> order != 0;
+            case GREATER -> order > 0;
+            case LESS -> order < 0;
+        };
+    }
+
+    /** A visitor of the live keys of a range, in key order. */
+    interface KeyVisitor {
+        void visit(KeyHistory history, long position);
+    }
+
+    private void walk(KeyRange range, long revision, KeyVisitor visitor) {
+        if (range.isSingle()) {
+            var history = index.get(range.key());
+            if (history != null) {
+                visitIfLive(history, revision, visitor);
+            }
+            return;
+        }
+        for (var cursor = index.in(range); cursor.next(); ) {
+            visitIfLive(cursor.history(), revision, visitor);
+        }
+    }
+
+    private static void visitIfLive(KeyHistory history, long revision, KeyVisitor visitor) {
+        var position = history.at(revision);
+        if (position != KeyHistory.NONE && !PackedRevision.isDeletion(position)) {
+            visitor.visit(history, position);
+        }
+    }
+
+    private KeyValue load(long position, boolean withValue) {
+        var version = revisionTable.load(position, withValue);
+        if (version == null) {
+            throw new CompactedException();
+        }
+        return version;
+    }
+
+    private List<KeyValue> load(List<Long> positions, RangeOptions options) {
+        var found = new ArrayList<KeyValue>(positions.size());
+        for (var position : positions) {
+            var version = load(position, !options.keysOnly());
+            if (!tryReserve(version)) {
+                throw new TooLargeException();
+            }
+            found.add(version);
+        }
+        return found;
+    }
+
+    /** The result of a scan: the number of live keys, and the positions of the first ones. */
+    private static final class Matches implements KeyVisitor {
+        private final long limit;
+        private final List<Long> positions = new ArrayList<>();
+        private long total;
+
+        Matches(long limit) {
+            this.limit = limit;
+        }
+
+        @Override
+        public void visit(KeyHistory history, long position) {
+            if (total++ < limit) {
+                positions.add(position);
+            }
+        }
+    }
+
+    /** What a compare sees for a missing key. */
+    private static final class Missing {
+        static final KeyValue KEY = new KeyValue(Bytes.EMPTY, Bytes.EMPTY, 0, 0, 0, 0);
+    }
+}

@@ -1,0 +1,100 @@
+package turtlelab.node.state.mvcc;
+
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import turtlelab.node.base.Bytes;
+import turtlelab.node.state.KvCounters;
+import turtlelab.node.state.KvHash;
+import turtlelab.node.state.ResponseBudget;
+import turtlelab.node.state.corruption.RevisionSpan;
+import turtlelab.node.state.mvcc.index.KeyMemory;
+
+/** The v3 key space for readers. */
+public interface KvView {
+    /** The newest published revision; 1 on a fresh store. */
+    long revision();
+
+    /** The compacted revision; 0 or less if nothing was compacted. */
+    long compactedRevision();
+
+    /** The number of indexed keys, including deleted ones that are not yet compacted. */
+    int keys();
+
+    /** The memory that these keys use on this member. */
+    KeyMemory memory();
+
+    /** Operation counters since this member opened its state. */
+    KvCounters counters();
+
+    /** A checksum up to a revision, 0 for the newest. Slow: reads every version. */
+    KvHash hash(long revision);
+
+    /** A checksum of a part of history, up to a published revision. */
+    RevisionSpan.Hash sum(RevisionSpan span, long upTo);
+
+    /** Reads a range; a refusal is COMPACTED, FUTURE_REVISION or EMPTY_KEY. */
+    default KvResponse range(Operation.Range range) {
+        return range(range, ResponseBudget.UNLIMITED);
+    }
+
+    /** As {@link #range(Operation.Range)}, or ANSWERS_CROWDED. */
+    KvResponse range(Operation.Range range, ResponseBudget budget);
+
+    /**
+     * Reads a bounded batch of events between two revisions: always whole revisions, and at least
+     * one. The last revision must be published.
+     *
+     * @param keyFilter selects the keys
+     */
+    History history(long from, long upTo, Predicate<Bytes> keyFilter);
+
+    /** Adds the key's previous version to an event, unless there was none or it is compacted. */
+    default Event withPrevious(Event event) {
+        if (!event.isDeletion() && event.kv().createRevision() == event.kv().modRevision()) {
+            return event; // A transaction may have deleted the key first, in an earlier generation.
+        }
+        var before =
+                new Operation.Range(
+                        KeyRange.single(event.kv().key()),
+                        RangeOptions.asOf(event.kv().modRevision() - 1));
+        return range(before) instanceof KvResponse.Success(KvResult.Ranged(var found, _, _, _))
+                        && !found.isEmpty()
+                ? new Event(event.kv(), event.isDeletion(), found.getFirst())
+                : event;
+    }
+
+    /** Runs a transaction that writes nothing; must not be called with one that does. */
+    default KvResponse readOnlyTxn(Operation.Txn txn) {
+        return readOnlyTxn(txn, ResponseBudget.UNLIMITED);
+    }
+
+    /** As {@link #readOnlyTxn(Operation.Txn)}, or ANSWERS_CROWDED. */
+    KvResponse readOnlyTxn(Operation.Txn txn, ResponseBudget budget);
+
+    /**
+     * A change of a key; a deletion has only key and mod revision.
+     *
+     * @param previous the key's previous version, if requested and present
+     */
+    record Event(KeyValue kv, boolean isDeletion, @Nullable KeyValue previous) {
+        private static final long OVERHEAD = 64;
+
+        /** About how much memory it takes, in bytes. */
+        public long estimatedSize() {
+            var before = previous == null ? 0 : previous.key().length() + previous.value().length();
+            return OVERHEAD + kv.key().length() + kv.value().length() + before;
+        }
+    }
+
+    /**
+     * A batch of events.
+     *
+     * @param events in revision order
+     * @param upTo the last revision scanned
+     * @param isCompacted whether its start is compacted; then there are no events
+     */
+    record History(List<Event> events, long upTo, boolean isCompacted) {
+        static final History COMPACTED = new History(List.of(), 0, true);
+    }
+}

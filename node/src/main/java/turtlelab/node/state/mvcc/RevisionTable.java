@@ -1,0 +1,243 @@
+package turtlelab.node.state.mvcc;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import turtlelab.node.base.Bytes;
+import turtlelab.node.base.HeapShares;
+import turtlelab.node.state.mvcc.index.PackedRevision;
+import turtlelab.node.storage.PartialFlush;
+import turtlelab.node.storage.Storage;
+import turtlelab.node.storage.StorageTable;
+import turtlelab.node.storage.UnfinishedChange;
+
+/**
+ * The table of all key versions, appended in revision order.
+ *
+ * <p>The table key is the first 62 bits of a version's {@link PackedRevision packed revision}. The
+ * value is: kind, key and, for a put, create revision, version, lease and value.
+ *
+ * <p>A request is one revision, however much it writes. Changes are flushed to disk whenever they
+ * grow too large for the heap, even in the middle of a request.
+ */
+final class RevisionTable {
+    private static final byte PUT = 1;
+    private static final byte DELETION = 2;
+    private static final int MAX_REVISIONS = 4096;
+    private static final long BATCH_BYTES = 256 * 1024;
+
+    /** Above the replica's commit threshold, so that partial flushes are rare. */
+    private static final long MAX_UNFLUSHED_BYTES = HeapShares.UNCOMMITTED * 3 / 2;
+
+    private final Storage storage;
+    private final String name;
+    private final StorageTable table;
+    private final PartialFlush partialFlush;
+
+    /** The table of that name in a storage. */
+    RevisionTable(Storage storage, String name, PartialFlush partialFlush) {
+        this.storage = storage;
+        this.name = name;
+        this.table = storage.table(name);
+        this.partialFlush = partialFlush;
+    }
+
+    /** The packed revision of an entry of the table. */
+    static long packed(Bytes tableKey, Bytes stored) {
+        return tableKey.asByteBuffer().getLong() << 1 | (stored.at(0) == DELETION ? 1 : 0);
+    }
+
+    void appendPut(long packed, KeyValue keyValue) {
+        append(packed, put(keyValue));
+    }
+
+    void appendDeletion(long packed, Bytes key) {
+        append(packed, deletion(key));
+    }
+
+    static Bytes put(KeyValue keyValue) {
+        var key = keyValue.key();
+        var value = keyValue.value();
+        var numbers =
+                varBytes(key.length())
+                        + varBytes(keyValue.createRevision())
+                        + varBytes(keyValue.version())
+                        + varBytes(keyValue.lease());
+        var buffer = ByteBuffer.allocate(1 + numbers + key.length() + value.length());
+        buffer.put(PUT);
+        putVar(buffer, key.length());
+        buffer.put(key.raw());
+        putVar(buffer, keyValue.createRevision());
+        putVar(buffer, keyValue.version());
+        putVar(buffer, keyValue.lease());
+        return Bytes.wrap(buffer.put(value.raw()).array());
+    }
+
+    static Bytes deletion(Bytes key) {
+        var buffer = ByteBuffer.allocate(1 + varBytes(key.length()) + key.length()).put(DELETION);
+        putVar(buffer, key.length());
+        return Bytes.wrap(buffer.put(key.raw()).array());
+    }
+
+    private void append(long packed, Bytes version) {
+        table.put(tableKey(packed), version);
+        if (storage.uncommittedBytes() >= MAX_UNFLUSHED_BYTES) {
+            partialFlush.write(
+                    new UnfinishedChange(
+                            name,
+                            tableKey(
+                                    PackedRevision.revision(
+                                            PackedRevision.mainOf(packed), 0, false))));
+        }
+    }
+
+    void remove(long packed) {
+        table.remove(tableKey(packed));
+    }
+
+    /** The version at a packed revision, optionally without its value; null if it is absent. */
+    @Nullable KeyValue load(long packed, boolean withValue) {
+        var stored = table.get(tableKey(packed));
+        return stored == null ? null : decode(packed, stored.asByteBuffer(), withValue);
+    }
+
+    /** Visits every version in order, without values. */
+    void scan(Visitor visitor) {
+        for (var cursor = cursor(); cursor.next(); ) {
+            var packed = cursor.packed();
+            visitor.visit(packed, decode(packed, cursor.stored().asByteBuffer(), false));
+        }
+    }
+
+    /** A cursor over all stored versions, in order. */
+    Cursor cursor() {
+        return cursorFrom(Bytes.EMPTY);
+    }
+
+    /** A cursor over the versions at or after a packed revision. */
+    Cursor cursorFrom(long packed) {
+        return cursorFrom(tableKey(packed));
+    }
+
+    private Cursor cursorFrom(Bytes tableKey) {
+        return new Cursor(table.from(tableKey));
+    }
+
+    /**
+     * Reads whole revisions up to the last one requested, within limits on the bytes returned and
+     * the revisions scanned.
+     */
+    KvView.History history(long from, long upTo, Predicate<Bytes> keyFilter) {
+        var events = new ArrayList<KvView.Event>();
+        var size = 0L;
+        var last = Math.min(upTo, from + MAX_REVISIONS - 1);
+        var cursor = cursorFrom(PackedRevision.revision(from, 0, false));
+        while (cursor.next() && cursor.main() <= last) {
+            if (keyFilter.test(cursor.key())) {
+                var version = decode(cursor.packed(), cursor.stored().asByteBuffer(), true);
+                var event =
+                        new KvView.Event(version, PackedRevision.isDeletion(cursor.packed()), null);
+                events.add(event);
+                size += event.estimatedSize();
+                last = size > BATCH_BYTES ? cursor.main() : last;
+            }
+        }
+        return new KvView.History(events, last, false);
+    }
+
+    /** A cursor over the table. Call {@link #next} first. Not thread-safe. */
+    static final class Cursor {
+        private final StorageTable.Entries entries;
+        private Bytes stored = Bytes.EMPTY;
+        private long packed;
+
+        private Cursor(StorageTable.Entries entries) {
+            this.entries = entries;
+        }
+
+        /** Moves to the next version; false at the end. */
+        boolean next() {
+            if (!entries.next()) {
+                return false;
+            }
+            stored = entries.value();
+            packed = RevisionTable.packed(entries.key(), stored);
+            return true;
+        }
+
+        long packed() {
+            return packed;
+        }
+
+        long main() {
+            return PackedRevision.mainOf(packed);
+        }
+
+        /** The version as it is in the table. */
+        Bytes stored() {
+            return stored;
+        }
+
+        Bytes key() {
+            return keyOf(stored.asByteBuffer());
+        }
+    }
+
+    private static Bytes keyOf(ByteBuffer stored) {
+        stored.position(1);
+        return bytes(stored, (int) var(stored));
+    }
+
+    /** A visitor of versions. */
+    interface Visitor {
+        void visit(long packed, KeyValue version);
+    }
+
+    static KeyValue decode(long packed, ByteBuffer stored, boolean withValue) {
+        stored.get();
+        var key = bytes(stored, (int) var(stored));
+        if (PackedRevision.isDeletion(packed)) {
+            return new KeyValue(key, Bytes.EMPTY, 0, PackedRevision.mainOf(packed), 0, 0);
+        }
+        var create = var(stored);
+        var version = var(stored);
+        var lease = var(stored);
+        var value = withValue ? bytes(stored, stored.remaining()) : Bytes.EMPTY;
+        return new KeyValue(key, value, create, PackedRevision.mainOf(packed), version, lease);
+    }
+
+    static Bytes tableKey(long packed) {
+        return Bytes.wrap(ByteBuffer.allocate(Long.BYTES).putLong(packed >>> 1).array());
+    }
+
+    private static Bytes bytes(ByteBuffer from, int length) {
+        var bytes = new byte[length];
+        from.get(bytes);
+        return Bytes.wrap(bytes);
+    }
+
+    private static int varBytes(long number) {
+        return Math.ceilDiv(Long.SIZE - Long.numberOfLeadingZeros(number | 1), 7);
+    }
+
+    private static void putVar(ByteBuffer into, long number) {
+        var rest = number;
+        while ((rest & ~0x7fL) != 0) {
+            into.put((byte) (rest | 0x80));
+            rest >>>= 7;
+        }
+        into.put((byte) rest);
+    }
+
+    private static long var(ByteBuffer from) {
+        var number = 0L;
+        for (int shift = 0; ; shift += 7) {
+            var next = from.get();
+            number |= (long) (next & 0x7f) << shift;
+            if (next >= 0) {
+                return number;
+            }
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** The in-memory index from keys to their revisions. */
+@NullMarked
+package turtlelab.node.state.mvcc.index;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Checksums by which members find out whether they hold the same data. */
-@NullMarked
-package turtlelab.node.state.sum;
-
-import org.jspecify.annotations.NullMarked;

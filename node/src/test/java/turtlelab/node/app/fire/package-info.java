@@ -1,7 +1,0 @@
-/**
- * Robustness tests of full clusters whose members are killed, paused or partitioned.
- */
-@NullMarked
-package turtlelab.node.app.fire;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,84 @@
+package turtlelab.node.architecture;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Rules that need nothing but the lines of a file. */
+final class TextRules {
+
+    static final int MAX_LINES = 400;
+    static final int MAX_COLUMNS = 100;
+
+    /** Direct use of a clock, sleep or randomness that should be injected. */
+    private static final Pattern NOT_INJECTED =
+            Pattern.compile(
+                    "System\\.currentTimeMillis|System\\.nanoTime|Thread\\.sleep"
+                            + "|new Random\\(|Math\\.random");
+
+    /** Tests may measure time and use seeded randomness, but never sleep. */
+    private static final Pattern NOT_INJECTED_IN_TESTS =
+            Pattern.compile("Thread\\.sleep|new Random\\(\\)|Math\\.random");
+
+    private static final Pattern LEFTOVER =
+            Pattern.compile("\\b(?:TO" + "DO|FIX" + "ME)\\b(?!:?\\s*\\(?#\\d)");
+
+    private static final Pattern LAB_ADDRESS =
+            Pattern.compile("\\b(?:10\\.0\\.0|10\\.10\\.10|192\\.168\\.56)\\.\\d");
+
+    private TextRules() {}
+
+    static List<RuleViolation> shortFile(SourceFile source) {
+        var lines = source.lines().size();
+        if (lines <= MAX_LINES || !(source.isJava() || source.isScript() || source.is("feature")))
+            return List.of();
+        return List.of(source.violation(MAX_LINES + 1, lines + " lines in one file"));
+    }
+
+    /** An import cannot be broken; every other line can. */
+    static List<RuleViolation> shortLines(SourceFile source) {
+        if (!(source.isJava() || source.isScript())) return List.of();
+        var findings = new ArrayList<RuleViolation>();
+        var lines = source.lines();
+        for (int i = 0; i < lines.size(); i++) {
+            var line = lines.get(i);
+            if (line.length() > MAX_COLUMNS && !line.startsWith("import "))
+                findings.add(source.violation(i + 1, line.length() + " columns"));
+        }
+        return findings;
+    }
+
+    /** Only {@code base} and the benchmark may use the system clock or randomness. */
+    static List<RuleViolation> injectedTimeAndRandomness(SourceFile source) {
+        if (!source.isJava() || source.has("base") || source.has("bench")) return List.of();
+        var code = JavaText.codeOf(source.text());
+        return matches(
+                source,
+                code,
+                source.isTest() ? NOT_INJECTED_IN_TESTS : NOT_INJECTED,
+                "not handed in");
+    }
+
+    static List<RuleViolation> noLeftovers(SourceFile source) {
+        if (source.is("md")) return List.of();
+        return matches(source, source.text(), LEFTOVER, "without an issue number");
+    }
+
+    /** Lab addresses appear only in {@code lab.yaml}. */
+    static List<RuleViolation> noLabAddress(SourceFile source) {
+        if (!source.isMain()) return List.of();
+        return matches(source, source.text(), LAB_ADDRESS, "an address of the lab");
+    }
+
+    private static List<RuleViolation> matches(
+            SourceFile source, String text, Pattern pattern, String message) {
+        var findings = new ArrayList<RuleViolation>();
+        var lines = text.lines().toList();
+        for (int i = 0; i < lines.size(); i++) {
+            var matcher = pattern.matcher(lines.get(i));
+            if (matcher.find())
+                findings.add(source.violation(i + 1, matcher.group() + ": " + message));
+        }
+        return findings;
+    }
+}

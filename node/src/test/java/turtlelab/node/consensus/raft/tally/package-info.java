@@ -1,7 +1,0 @@
-/**
- * Tests of the Raft trackers.
- */
-@NullMarked
-package turtlelab.node.consensus.raft.tally;
-
-import org.jspecify.annotations.NullMarked;

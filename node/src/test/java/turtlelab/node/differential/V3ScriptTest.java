@@ -1,0 +1,99 @@
+package turtlelab.node.differential;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import turtlelab.common.base.ThoroughMode;
+
+/**
+ * Runs the same scripts against a node and real etcd, over gRPC, the JSON gateway and etcdctl. The
+ * scripts hold etcd's responses; {@code -Dv3.record=true} records them again from the installed
+ * etcd. Review the diff before you commit it.
+ */
+class V3ScriptTest {
+    private static final List<String> SCRIPTS =
+            List.of(
+                    "kv", "txn", "watch", "lease", "queue", "gateway", "upkeep", "members", "cli",
+                    "corners", "json", "rare");
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "kv", "txn", "watch", "lease", "queue", "gateway", "upkeep", "members", "cli",
+                "corners", "json", "rare"
+            })
+    void aWholeNodeAnswersAsEtcdDid(String name, @TempDir Path folder) throws Exception {
+        RealEtcd.assumeInstalled("etcdctl", "etcd-client");
+        var script = OracleScript.parse(read(name));
+        try (var node = InProcessNode.start(folder);
+                var scriptRunner = new OracleScriptRunner(node)) {
+            assertThat(script.mismatches(script.play(scriptRunner, false), false)).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "kv", "txn", "watch", "lease", "queue", "gateway", "upkeep", "members", "cli",
+                "corners", "json", "rare"
+            })
+    void aRealEtcdStillAnswersSo(String name, @TempDir Path folder) throws Exception {
+        boolean records = Boolean.getBoolean("v3.record");
+        if (!records) {
+            ThoroughMode.only("recorded answers don't change by themselves");
+        }
+        RealEtcd.assumeInstalled();
+        RealEtcd.assumeInstalled("etcdctl", "etcd-client");
+        var text = read(name);
+        var script = OracleScript.parse(text);
+        try (var etcd = RealEtcd.start(folder);
+                var scriptRunner = new OracleScriptRunner(etcd)) {
+            var played = script.play(scriptRunner, true);
+            if (records) {
+                Files.writeString(file(name), OracleScript.recorded(text, played));
+                return;
+            }
+            assertThat(script.mismatches(played, true)).isEmpty();
+        }
+    }
+
+    @Test
+    void thereAreAtLeastThreeHundredRequests() throws IOException {
+        assertThat(blocks()).hasSizeGreaterThan(300);
+    }
+
+    @Test
+    void everyDifferenceIsDocumented() throws IOException {
+        var book = Files.readString(Path.of("../docs/differences-from-etcd.md"));
+        var reasons =
+                blocks().stream()
+                        .flatMap(block -> block.difference().stream())
+                        .map(OracleScript.Difference::reason);
+        assertThat(reasons).isNotEmpty().allSatisfy(reason -> assertThat(book).contains(reason));
+    }
+
+    private static List<OracleScript.Block> blocks() throws IOException {
+        var blocks = new ArrayList<OracleScript.Block>();
+        for (var name : SCRIPTS) {
+            blocks.addAll(OracleScript.parse(read(name)).blocks());
+        }
+        return blocks;
+    }
+
+    private static Path file(String name) {
+        return Path.of("src/test/resources/v3", name + ".script");
+    }
+
+    private static String read(String name) throws IOException {
+        return Files.readString(file(name), StandardCharsets.UTF_8);
+    }
+}

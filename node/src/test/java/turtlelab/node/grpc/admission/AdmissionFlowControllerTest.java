@@ -1,0 +1,44 @@
+package turtlelab.node.grpc.admission;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.etcd.jetcd.api.PutRequest;
+import io.etcd.jetcd.api.PutResponse;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import turtlelab.node.http.TestPort;
+
+/**
+ * HTTP/2's default window of 64 kB applies until the client acknowledges the node's smaller one.
+ */
+class AdmissionFlowControllerTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "16375, 16384",
+        "30000, 16384",
+        "70000, 16384",
+        "70000, 24000",
+        "70000, 65535",
+        "70000, 0",
+        "900000, 16384"
+    })
+    void aRequestBegunBeforeItsWindowShrinksGetsAWindowUpdate(int value, int early)
+            throws Exception {
+        var put =
+                PutRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("k"))
+                        .setValue(ByteString.copyFrom(new byte[value]));
+        try (var port = new TestPort();
+                var client =
+                        new EagerHttp2Client(
+                                port.address(),
+                                "/etcdserverpb.KV/Put",
+                                put.build().toByteArray())) {
+            client.beginWith(early);
+            assertThat(PutResponse.parseFrom(client.finish()).getHeader().getRevision())
+                    .isEqualTo(2);
+        }
+    }
+}

@@ -1,7 +1,0 @@
-/**
- * Tests of the architecture and of conventions that the formatter cannot check.
- */
-@NullMarked
-package turtlelab.node.house;
-
-import org.jspecify.annotations.NullMarked;

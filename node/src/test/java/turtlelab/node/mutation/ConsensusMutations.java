@@ -1,0 +1,68 @@
+package turtlelab.node.mutation;
+
+import static turtlelab.node.sim.check.InvariantViolation.Invariant.APPLY_IN_ORDER;
+import static turtlelab.node.sim.check.InvariantViolation.Invariant.NODE_STOPPED;
+import static turtlelab.node.sim.check.InvariantViolation.Invariant.ONE_CHANGE;
+import static turtlelab.node.sim.check.InvariantViolation.Invariant.TERM_DURABLE;
+import static turtlelab.node.sim.check.InvariantViolation.Invariant.VOTERS_ONLY;
+
+import java.util.List;
+
+/** Mutations that make members disagree or cause needless elections. */
+final class ConsensusMutations {
+    static final List<SourceMutation> ALL =
+            List.of(
+                    new SourceMutation(
+                            "the log is cut before the state is on disk",
+                            "consensus/engine/EngineLoop.java",
+                            "Math.min(applied.durable(), Math.max(tail,"
+                                + " raft.log().start().index())); if (applied.durable() > durable"
+                                + " && upTo > released)",
+                            "Math.max(tail, raft.log().start().index()); if (upTo > released)",
+                            MutationDetector.simulator(NODE_STOPPED)),
+                    new SourceMutation(
+                            "a new leader forgets a pending change of members",
+                            "consensus/raft/Leader.java",
+                            "pendingChange = state.log.lastIndex(); for",
+                            "for",
+                            MutationDetector.leaderFaultSimulator(ONE_CHANGE)),
+                    new SourceMutation(
+                            "a member campaigns with an unapplied change",
+                            "consensus/raft/RaftState.java",
+                            "for (long index = applied + 1; index <= commit; index++)",
+                            "for (long index = commit; index < commit; index++)",
+                            MutationDetector.simulator(VOTERS_ONLY)),
+                    new SourceMutation(
+                            "a forwarded write is told \"not taken\" after a restart though it was",
+                            "consensus/raft/ForwardedProposals.java",
+                            "request.term() > termAtStart",
+                            "request.term() > 0",
+                            MutationDetector.simulator(APPLY_IN_ORDER)),
+                    new SourceMutation(
+                            "a torn write takes the news of a change of members along",
+                            "consensus/raft/RaftRules.java",
+                            "if (change && later) { return index; }",
+                            "if (change && later) { return written; }",
+                            MutationDetector.script(
+                                    "Two changes of members soon after each other")),
+                    new SourceMutation(
+                            "a node speaks in a term that is not on its disk",
+                            "consensus/raft/RaftState.java",
+                            "return unstable.onDisk().term() == term;",
+                            "return true;",
+                            MutationDetector.simulator(TERM_DURABLE)),
+                    new SourceMutation(
+                            "a lone voter leads before its vote is on disk",
+                            "consensus/raft/RaftRules.java",
+                            "ownVoteCounts(boolean onDisk) { return onDisk;",
+                            "ownVoteCounts(boolean onDisk) { return true;",
+                            MutationDetector.script("One voter and a learner")),
+                    new SourceMutation(
+                            "a leader that won late takes part in other elections",
+                            "consensus/raft/Raft.java",
+                            "state.timer.reset(); state.leader(state.self());",
+                            "state.leader(state.self());",
+                            MutationDetector.script("A vote that comes late makes a leader")));
+
+    private ConsensusMutations() {}
+}

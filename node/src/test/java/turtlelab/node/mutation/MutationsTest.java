@@ -1,0 +1,63 @@
+package turtlelab.node.mutation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import turtlelab.common.base.ThoroughMode;
+
+/** Tests that each mutation is detected by its test, which passes without the mutation. */
+class MutationsTest {
+    private static final MutationCompiler COMPILER = new MutationCompiler();
+    private static final Set<String> BASELINE_CHECKED = new HashSet<>();
+
+    @TempDir private Path folder;
+
+    @AfterAll
+    static void close() throws IOException {
+        COMPILER.close();
+    }
+
+    static List<SourceMutation> bugs() {
+        return Mutations.ALL;
+    }
+
+    @Test
+    void theDocumentationListsAllMutations() throws IOException {
+        var page =
+                Files.readString(MutationCompiler.module().resolveSibling("docs/seeded-bugs.md"));
+        assertThat(bugs()).allSatisfy(bug -> assertThat(page).contains("| " + bug + " |"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("bugs")
+    void stillFitsItsFile(SourceMutation bug) throws IOException {
+        var source = Files.readString(MutationCompiler.sourceOf(bug));
+        assertThat(bug.applyTo(source)).isNotEqualTo(source);
+    }
+
+    @ParameterizedTest
+    @MethodSource("bugs")
+    void isDetected(SourceMutation bug) throws Exception {
+        ThoroughMode.only("it tests the tests");
+        var detector = bug.detector();
+        if (!detector.isLongRunning() && BASELINE_CHECKED.add(detector.method())) {
+            var nothing = Files.createDirectory(folder.resolve("nothing"));
+            assertThat(MutationRunner.run(detector, nothing)).as("without a bug").isEmpty();
+        }
+        var planted = Files.createDirectory(folder.resolve("planted"));
+        COMPILER.compile(bug, planted);
+        assertThat(MutationRunner.run(detector, planted))
+                .as("what %s says of it", detector.method())
+                .anyMatch(detector::detects);
+    }
+}

@@ -1,7 +1,0 @@
-/**
- * A long-running cluster of real processes, and dumps of each member's local data.
- */
-@NullMarked
-package turtlelab.node.night.cluster;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * The soak test with real processes and seeded faults. After each round all members must hold the same data, including every acknowledged write. Started by .ci/night.
- */
-@NullMarked
-package turtlelab.node.night;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * Differential tests: the same requests against real etcd and a turtled node.
- */
-@NullMarked
-package turtlelab.node.oracle;
-
-import org.jspecify.annotations.NullMarked;

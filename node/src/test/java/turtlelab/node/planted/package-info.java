@@ -1,7 +1,0 @@
-/**
- * Mutation tests: bugs inserted into the node's source, each of which a named test must detect.
- */
-@NullMarked
-package turtlelab.node.planted;
-
-import org.jspecify.annotations.NullMarked;
