@@ -1,4 +1,4 @@
-# The virtual machines of the lab in lab.yaml. The manual is docs/vagrant.md.
+# The virtual machines of the lab in lab.yaml. The manual is docs/guide/vagrant.md.
 #
 #   vagrant up       creates and provisions them, and starts no daemon
 #   labctl start     starts all daemons; without labctl: vagrant provision --provision-with start

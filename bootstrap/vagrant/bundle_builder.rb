@@ -9,7 +9,7 @@ module TurtleLab
   class BundleBuilder
     NAME = "turtlelab.tar.gz".freeze
     BUILT = "packaging/target/bundle/#{NAME}".freeze
-    BESIDE_MODULES = %w[.mvn LICENSE README.md Vagrantfile bootstrap docs labs lessons mvnw
+    BESIDE_MODULES = %w[.mvn LICENSE README.md Vagrantfile bootstrap docs labs mvnw
                         pom.xml].freeze
     BUILD_TIMEOUT = 3600
     # libvirt brings machines up in parallel.

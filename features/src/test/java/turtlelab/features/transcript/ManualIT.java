@@ -37,9 +37,12 @@ class ManualIT {
     static Stream<String> pages() throws IOException {
         var asked = System.getProperty("manual.pages", "");
         if (!asked.isBlank()) return Stream.of(asked.strip().split("[,\\s]+"));
-        try (var docs = Files.list(PROJECT.resolve("docs"))) {
+        try (var docs = Files.walk(PROJECT.resolve("docs"))) {
             var names = docs.map(page -> PROJECT.relativize(page).toString());
-            var pages = names.filter(name -> name.endsWith(".md")).sorted().toList();
+            var pages =
+                    names.filter(name -> name.endsWith(".md") && !name.contains("/decisions/"))
+                            .sorted()
+                            .toList();
             return Stream.concat(Stream.of("README.md"), pages.stream());
         }
     }

@@ -238,7 +238,8 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
         if (!HOST_ONLY.matcher(address).matches()) {
             return Optional.of(
                     Diagnostic.note(
-                            "VirtualBox: the network of %s is unreachable from this host; client ports"
+                            ("VirtualBox: the network of %s is unreachable from this host; client"
+                                                    + " ports")
                                             .formatted(address)
                                     + " are forwarded",
                             "LAB_NET=192.168.56 creates a reachable one"));

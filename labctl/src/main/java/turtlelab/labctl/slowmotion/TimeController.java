@@ -170,7 +170,8 @@ public record TimeController(LiveLab lab) {
             }
             throw new LabException(
                     LabException.Kind.UNAVAILABLE,
-                    "the lab's fault daemon, which controls its clock, does not respond (%s): run `%s`"
+                    ("the lab's fault daemon, which controls its clock, does not respond (%s): run"
+                                    + " `%s`")
                             .formatted(
                                     IoErrors.describe(e),
                                     lab.faultDaemon().isRunning()

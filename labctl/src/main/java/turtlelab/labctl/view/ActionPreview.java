@@ -76,7 +76,8 @@ record ActionPreview(LabViewState view) {
                         .orElse(0);
         int quorum = voters().quorum();
         var sentence =
-                "%s and %s would be partitioned. A candidate could get at most %d of the votes; quorum is %d."
+                ("%s and %s would be partitioned. A candidate could get at most %d of the votes;"
+                                + " quorum is %d.")
                         .formatted(one, other, votes, quorum);
         var left =
                 view.leader()

@@ -24,7 +24,7 @@ import turtlelab.labctl.lab.action.RestoreAction;
 /** Generates the manual's table of features by driver; {@code -Ddocs.update} writes it. */
 class DriverTableTest {
 
-    private static final Path PAGE = Path.of("../docs/machines.md");
+    private static final Path PAGE = Path.of("../docs/guide/machines.md");
     private static final List<String> DRIVERS =
             List.of("local", "netns", "docker", "vagrant", "cloud");
 

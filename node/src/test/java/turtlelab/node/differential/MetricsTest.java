@@ -86,7 +86,7 @@ class MetricsTest {
 
     @Test
     void missingMetricsAreDocumentedAsDifferences() throws IOException {
-        var book = Files.readString(Path.of("../docs/differences-from-etcd.md"));
+        var book = Files.readString(Path.of("../docs/reference/differences-from-etcd.md"));
         assertThat(names(listed(true)))
                 .isNotEmpty()
                 .allSatisfy(name -> assertThat(book).contains(name));

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 /**
  * A recorded session: blocks of a request, a line of dashes, and real etcd's response. A
  * deliberately different response of ours follows {@code ---- turtled: REASON}; the reason is the
- * beginning of a cell in {@code docs/differences-from-etcd.md}.
+ * beginning of a cell in {@code docs/reference/differences-from-etcd.md}.
  */
 record OracleScript(List<Block> blocks) {
     private static final String DASHES = "----";

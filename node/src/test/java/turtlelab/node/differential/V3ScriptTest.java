@@ -73,7 +73,7 @@ class V3ScriptTest {
 
     @Test
     void everyDifferenceIsDocumented() throws IOException {
-        var book = Files.readString(Path.of("../docs/differences-from-etcd.md"));
+        var book = Files.readString(Path.of("../docs/reference/differences-from-etcd.md"));
         var reasons =
                 blocks().stream()
                         .flatMap(block -> block.difference().stream())

@@ -34,7 +34,9 @@ class MutationsTest {
     @Test
     void theDocumentationListsAllMutations() throws IOException {
         var page =
-                Files.readString(MutationCompiler.module().resolveSibling("docs/seeded-bugs.md"));
+                Files.readString(
+                        MutationCompiler.module()
+                                .resolveSibling("docs/internals/mutation-testing.md"));
         assertThat(bugs()).allSatisfy(bug -> assertThat(page).contains("| " + bug + " |"));
     }
 

@@ -110,7 +110,8 @@ final class FreshJoin {
         if (request.options().strategy() == JoinStrategy.PREPARE) {
             throw new AbortException(
                     Kind.USAGE,
-                    "no member entry is prepared for %s: run `etcdctl member add %s --peer-urls=%s` first"
+                    ("no member entry is prepared for %s: run `etcdctl member add %s"
+                                    + " --peer-urls=%s` first")
                             .formatted(
                                     String.join(",", request.node().peerUrls()),
                                     request.node().name(),

@@ -144,7 +144,8 @@ public final class CloudDriver implements MachineDriver {
                         .orElseThrow(
                                 () ->
                                         new MachineLostException(
-                                                "no instance of %s is running: `labctl up` creates it"
+                                                ("no instance of %s is running: `labctl up` creates"
+                                                                + " it")
                                                         .formatted(node.name())));
         var args =
                 new ArrayList<>(

@@ -77,7 +77,8 @@ record InstanceFleet(Ec2Client ec2, LaunchRequestStore requests, Ec2Client.Clock
         if (!await(TERMINATE_TIMEOUT, () -> tryTerminate(nodes))) {
             throw new LabException(
                     LabException.Kind.UNAVAILABLE,
-                    "not confirmed terminated, and may still cost money: %s. Run `labctl down` again"
+                    ("not confirmed terminated, and may still cost money: %s. Run `labctl down`"
+                                    + " again")
                             .formatted(requests.of(nodes)));
         }
     }

@@ -1,4 +1,4 @@
-# What the machine reads. All words are explained in docs/writing-a-lesson.md.
+# What the machine reads. All words are explained in docs/teaching/writing-a-lesson.md.
 title: The leader dies
 goal: You can say what becomes of a key when the leader that took it dies.
 minutes: 5

@@ -95,7 +95,8 @@ record TlsFlags(FlagSettings settings, boolean ofPeers) {
         for (var url : listening()) {
             if (wantsTls && !url.secure() && !url.isSocketFile()) {
                 all.add(
-                        "The scheme of %s url %s is HTTP: certificates are ignored there; use https://"
+                        ("The scheme of %s url %s is HTTP: certificates are ignored there; use"
+                                        + " https://")
                                 .formatted(side(), url));
             }
         }

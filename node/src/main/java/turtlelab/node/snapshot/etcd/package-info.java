@@ -1,6 +1,6 @@
 /**
  * Conversion between the state and the buckets of etcd's database; see {@code
- * docs/snapshot-file.md}.
+ * docs/internals/snapshot-file.md}.
  */
 @NullMarked
 package turtlelab.node.snapshot.etcd;

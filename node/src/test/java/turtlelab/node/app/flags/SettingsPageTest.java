@@ -13,7 +13,7 @@ import turtlelab.node.architecture.Repository;
 /** Tests that the manual lists the same flags as the program's help. */
 class SettingsPageTest {
 
-    private static final Path PAGE = Path.of("docs/settings.md");
+    private static final Path PAGE = Path.of("docs/reference/settings.md");
     private static final String MARK =
             "<!-- From here on this page is made from the flags: SettingsPageTest says how. -->\n";
 

@@ -2,7 +2,7 @@ package turtlelab.node.differential.random;
 
 /**
  * A generator of v3 reads, writes and transactions on a few keys, so that they conflict, with some
- * invalid input. It avoids the cases in {@code docs/differences-from-etcd.md}.
+ * invalid input. It avoids the cases in {@code docs/reference/differences-from-etcd.md}.
  */
 final class RandomKvRequests {
     private static final String OPEN_END = "\\000";

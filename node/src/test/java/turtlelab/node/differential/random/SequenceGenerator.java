@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /**
  * A generator of the request sequence for a seed. Nothing in it expires, and it avoids the cases in
- * {@code docs/differences-from-etcd.md}.
+ * {@code docs/reference/differences-from-etcd.md}.
  */
 final class SequenceGenerator {
     private static final int LENGTH = 60;
