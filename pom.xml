@@ -11,7 +11,7 @@
   <name>Turtle Lab</name>
   <description>Every version and every plugin once; modules only add dependencies.</description>
 
-  <!-- Tests of drivers and ctl mostly wait, so those that keep a core busy come before them. -->
+  <!-- Tests of drivers and etcdctl mostly wait, so those that keep a core busy come before them. -->
   <modules>
     <module>common</module>
     <module>node</module>

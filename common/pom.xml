@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>common</artifactId>
-  <name>Turtle Lab: how nodes find and join a cluster, for the node and for labctl</name>
+  <name>Turtle Lab: code shared by turtled and labctl</name>
 
   <properties>
     <test.processes>2</test.processes>

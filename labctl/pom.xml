@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>labctl</artifactId>
-  <name>Turtle Lab: labctl, the lab's hand</name>
+  <name>Turtle Lab: labctl</name>
 
   <properties>
     <test.processes>2</test.processes>

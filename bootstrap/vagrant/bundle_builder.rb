@@ -85,7 +85,7 @@ module TurtleLab
     def sources
       modules = Dir.glob("*/pom.xml", base: @root).map { |pom| File.dirname(pom) }
       patterns = (modules + BESIDE_MODULES).flat_map { |top| [top, "#{top}/**/*"] }
-      Dir.glob(patterns, base: @root).grep_v(%r{\A[^/]+/target/}).select { |n| File.file?(path(n)) }
+      Dir.glob(patterns, base: @root).grep_v(%r{/target/}).select { |n| File.file?(path(n)) }
     end
 
     def upload_sources(guest)

@@ -11,7 +11,7 @@
   </parent>
 
   <artifactId>checker</artifactId>
-  <name>Turtle Lab: records what a cluster answers, and judges it</name>
+  <name>Turtle Lab: the consistency checker</name>
 
   <properties>
     <!-- "-pl labctl -am -Dtest=X" comes by here, where no X is. -->
@@ -19,6 +19,10 @@
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>org.turtlelab</groupId>
+      <artifactId>etcdctl</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.turtlelab</groupId>
       <artifactId>common</artifactId>

@@ -11,7 +11,7 @@
   </parent>
 
   <artifactId>classroom</artifactId>
-  <name>Turtle Lab: the live picture, lessons, incidents and the room</name>
+  <name>Turtle Lab: view, lessons, incidents and room</name>
 
   <properties>
     <!-- "-pl labctl -am -Dtest=X" comes by here, where no X is. -->

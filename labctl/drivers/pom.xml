@@ -11,7 +11,7 @@
   </parent>
 
   <artifactId>drivers</artifactId>
-  <name>Turtle Lab: where nodes live</name>
+  <name>Turtle Lab: drivers</name>
 
   <properties>
     <!-- "-pl labctl -am -Dtest=X" comes by here, where no X is. -->

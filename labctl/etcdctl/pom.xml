@@ -11,7 +11,7 @@
   </parent>
 
   <artifactId>etcdctl</artifactId>
-  <name>Turtle Lab: etcdctl's language</name>
+  <name>Turtle Lab: the etcdctl-compatible client</name>
 
   <properties>
     <!-- "-pl labctl -am -Dtest=X" comes by here, where no X is. -->

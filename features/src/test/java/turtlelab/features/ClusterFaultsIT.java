@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -138,5 +139,26 @@ class ClusterFaultsIT {
         assertThat(lab.succeed("ctl member list").lines())
                 .hasSize(4)
                 .allMatch(it -> it.endsWith("false"));
+    }
+
+    @Test
+    void clientsReachAHostWithAnUnderscoreAndTheCheckerLogsIn(@TempDir Path folder)
+            throws Exception {
+        lab.succeed("up --nodes 1");
+        var hosts = Files.writeString(folder.resolve("hosts"), "127.0.90.2 pond_1\n");
+        lab.export("JDK_JAVA_OPTIONS", "-Djdk.net.hosts.file=" + hosts);
+        lab.export("ETCDCTL_API", "2");
+        lab.succeed("ctl --endpoints http://pond_1:2379 --no-sync set colour red");
+        assertThat(
+                        lab.succeed(
+                                "ctl --endpoints http://pond_1:2379 --no-sync watch colour"
+                                        + " --after-index 1"))
+                .contains("red");
+        lab.export("ETCDCTL_API", "3");
+        lab.succeed("ctl user add root:secret");
+        lab.succeed("ctl auth enable");
+        lab.export("ETCDCTL_USER", "root:secret");
+
+        assertThat(lab.succeed("check --for 3s --endpoints pond_1:2379")).contains("Verdict: kept");
     }
 }

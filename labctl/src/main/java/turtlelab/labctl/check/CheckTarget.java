@@ -12,7 +12,10 @@ import java.util.stream.Stream;
 import turtlelab.checker.client.Anomaly;
 import turtlelab.checker.client.CheckClient;
 import turtlelab.checker.client.GrpcCheckClient;
+import turtlelab.common.base.UrlAuthority;
 import turtlelab.common.tls.Tls;
+import turtlelab.etcdctl.client.CtlCredentials;
+import turtlelab.etcdctl.client.LoginInterceptor;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.fault.model.InvalidFaultException;
 import turtlelab.labctl.lab.Engine;
@@ -61,8 +64,8 @@ public record CheckTarget(
                     .filter(
                             it ->
                                     String.valueOf(it.getScheme()).matches("https?")
-                                            && it.getPort() > 0
-                                            && it.getPort() < 1 << 16)
+                                            && UrlAuthority.of(it).port() > 0
+                                            && UrlAuthority.of(it).port() < 1 << 16)
                     .orElseThrow(() -> invalid);
         } catch (URISyntaxException _) {
             throw invalid;
@@ -95,14 +98,23 @@ public record CheckTarget(
     }
 
     /** Creates clients for this key prefix; an anomaly is injected into the first. */
-    public List<CheckClient> connect(String prefix, Optional<Anomaly> sin) {
+    public List<CheckClient> connect(String prefix, Optional<Anomaly> anomaly, String login) {
+        var user = login.split(":", 2);
+        var credentials =
+                new CtlCredentials(
+                        tls,
+                        false,
+                        user.length < 2
+                                ? Optional.empty()
+                                : Optional.of(new LoginInterceptor(user[0], user[1])));
         var timeout =
                 lab.map(it -> it.driver().requestTimeout().dividedBy(2))
                         .orElse(Duration.ofSeconds(1));
         var members = new ArrayList<CheckClient>();
         urls.forEach(
-                (name, url) -> members.add(new GrpcCheckClient(name, url, tls, prefix, timeout)));
-        sin.ifPresent(it -> members.set(0, it.injectInto(members.getFirst())));
+                (name, url) ->
+                        members.add(new GrpcCheckClient(name, url, credentials, prefix, timeout)));
+        anomaly.ifPresent(it -> members.set(0, it.injectInto(members.getFirst())));
         return members;
     }
 }

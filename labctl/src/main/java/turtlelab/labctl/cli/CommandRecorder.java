@@ -74,7 +74,10 @@ final class CommandRecorder {
         for (int i = 0; i < args.size(); i++) {
             boolean follows = i > 0 && args.get(i - 1).matches(SECRET);
             boolean ofUser = i > 1 && args.subList(0, i - 1).contains("user");
-            var arg = args.get(i).replaceFirst("(?s)^(" + SECRET + ")=.*", "$1=…");
+            var arg =
+                    args.get(i)
+                            .replaceFirst("(?s)^(" + SECRET + ")=.*", "$1=…")
+                            .replaceFirst("(?s)^-u[^=].*", "-u…");
             redacted.add(
                     follows ? "…" : ofUser ? arg.replaceFirst("(?s)^([^-][^:]*):.*", "$1") : arg);
         }

@@ -121,7 +121,7 @@ record FaultPreflight(LiveLab lab, EffectiveFaults active) {
                                         .map(NodeStatus::appliedIndex)
                                         .orElse(-1L));
         return nodes.stream()
-                .sorted(Comparator.comparing(it -> -applied.get(nodes.indexOf(it))))
+                .sorted(Comparator.comparingLong(it -> -applied.get(nodes.indexOf(it))))
                 .flatMap(it -> LabMembership.fetch(lab, it).stream())
                 .findFirst();
     }

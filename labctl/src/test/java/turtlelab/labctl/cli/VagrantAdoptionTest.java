@@ -28,7 +28,7 @@ class VagrantAdoptionTest {
 
     @BeforeEach
     void vagrantUp() throws IOException {
-        TestLabs.writeFile(folder, 187, 3);
+        TestLabs.writeFile(folder, 197, 3);
         var machine =
                 Files.createDirectories(folder.resolve(".vagrant/machines/turtle1/virtualbox"));
         Files.writeString(machine.resolve("id"), "1");
@@ -71,7 +71,7 @@ class VagrantAdoptionTest {
 
     @Test
     void downOfALocalLabSaysThatMachinesRemain() {
-        state().record(TestLabs.threeTurtles(187));
+        state().record(TestLabs.threeTurtles(197));
         assertThat(labctl("down").err()).containsOnlyOnce("also has Vagrant machines");
     }
 

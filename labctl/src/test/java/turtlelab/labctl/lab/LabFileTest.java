@@ -45,7 +45,7 @@ class LabFileTest {
             textBlock =
                     """
                     engin: etcd                        | lab.yaml:1: unknown key 'engin'; did
-                    engine: zookeeper                  | lab.yaml:1: engine: 'zookeeper' is not valid
+                    engine: zookeeper                  | lab.yaml:1: engine: 'zookeeper' is not
                     ports: { client: 70000, peer: 1 }  | lab.yaml:1: ports: client port 70000
                     ports: { client: x, peer: 1 }      | lab.yaml:1: ports.client: 'x' is not valid
                     ports: { client: 80, peer: 80 }    | lab.yaml:1: ports: client and peer port

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import turtlelab.classroom.action.ActionExecutor;
 import turtlelab.classroom.action.ActionExecutor.Status;
 import turtlelab.classroom.action.LabAction;
-import turtlelab.classroom.action.LabAction.Type;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.LabEvent.Health;
 import turtlelab.classroom.event.LabEvent.RaftRole;
@@ -52,13 +51,13 @@ class LabActionExecutorTest {
         }
     }
 
-    private ActionExecutor.Forecast whatIf(Type type, String... args) {
+    private ActionExecutor.Forecast whatIf(LabAction.Type type, String... args) {
         return executor.preview(new LabAction(type, List.of(args)));
     }
 
     @Test
     void aPreviewRunsNothingAndShowsTheCommand() {
-        var forecast = whatIf(Type.KILL, "t1");
+        var forecast = whatIf(LabAction.Type.KILL, "t1");
 
         assertThat(forecast.command()).isEqualTo("labctl kill t1");
         assertThat(forecast.safe()).isTrue();
@@ -70,16 +69,16 @@ class LabActionExecutorTest {
     void anActionThatLosesQuorumIsNotSafe() {
         journal.publish(new LabEvent.Node("t3", Health.STOPPED, ""));
 
-        assertThat(whatIf(Type.PAUSE, "t2").safe()).isFalse();
-        assertThat(whatIf(Type.CUT, "t1", "t2").safe()).isFalse();
-        assertThat(whatIf(Type.REMOVE, "t2").safe()).isFalse();
-        assertThat(whatIf(Type.REMOVE, "t3").safe()).isTrue();
-        assertThat(whatIf(Type.KILL, "t3").safe()).isTrue();
+        assertThat(whatIf(LabAction.Type.PAUSE, "t2").safe()).isFalse();
+        assertThat(whatIf(LabAction.Type.CUT, "t1", "t2").safe()).isFalse();
+        assertThat(whatIf(LabAction.Type.REMOVE, "t2").safe()).isFalse();
+        assertThat(whatIf(LabAction.Type.REMOVE, "t3").safe()).isTrue();
+        assertThat(whatIf(LabAction.Type.KILL, "t3").safe()).isTrue();
     }
 
     @Test
     void membersAreChangedAtTheLeaderAndByTheirIds() {
-        assertThat(whatIf(Type.LEAD, "t2").command())
+        assertThat(whatIf(LabAction.Type.LEAD, "t2").command())
                 .isEqualTo("labctl ctl --endpoints http://t1 move-leader at2");
     }
 
@@ -88,34 +87,34 @@ class LabActionExecutorTest {
         journal.publish(
                 new LabEvent.Members(List.of(new LabEvent.Member("at1", "t1", false, true))));
 
-        assertThat(whatIf(Type.START, "t2").sentence())
+        assertThat(whatIf(LabAction.Type.START, "t2").sentence())
                 .contains("not a member", "labctl replace t2");
-        assertThat(whatIf(Type.START, "t1").sentence()).contains("rejoins");
+        assertThat(whatIf(LabAction.Type.START, "t1").sentence()).contains("rejoins");
     }
 
     @Test
     void aResetWarnsOfWhatIsLostAndASolutionSaysWhatItDoes() {
-        assertThat(whatIf(Type.LESSON_RESET).safe()).isFalse();
-        assertThat(whatIf(Type.LESSON_RESET).sentence()).contains("step 1", "lost");
-        assertThat(whatIf(Type.LESSON_SOLVE).sentence()).contains("this step");
+        assertThat(whatIf(LabAction.Type.LESSON_RESET).safe()).isFalse();
+        assertThat(whatIf(LabAction.Type.LESSON_RESET).sentence()).contains("step 1", "lost");
+        assertThat(whatIf(LabAction.Type.LESSON_SOLVE).sentence()).contains("this step");
     }
 
     @Test
     void aGetThatFindsNothingSaysSo() throws InterruptedException {
-        assertThat(message(0, "", Type.GET, "t1", "k")).isEqualTo("There is no such key.");
-        assertThat(message(0, "k\nv\n", Type.GET, "t1", "k")).isEqualTo("k\nv");
+        assertThat(message(0, "", LabAction.Type.GET, "t1", "k")).isEqualTo("There is no such key.");
+        assertThat(message(0, "k\nv\n", LabAction.Type.GET, "t1", "k")).isEqualTo("k\nv");
     }
 
     @Test
     void anUnmetStepIsNotRepeatedBelowTheLesson() throws InterruptedException {
         var printed = "Your teacher says: Lunch\nfirst-cluster, step 1 of 4: alone. Not yet: …";
 
-        assertThat(message(7, printed, Type.LESSON_CHECK)).isEqualTo("This step is not done yet.");
-        assertThat(message(7, printed, Type.LESSON_NEXT)).endsWith("press Next again.");
-        assertThat(message(2, "no lesson", Type.LESSON_CHECK)).isEqualTo("no lesson");
+        assertThat(message(7, printed, LabAction.Type.LESSON_CHECK)).isEqualTo("This step is not done yet.");
+        assertThat(message(7, printed, LabAction.Type.LESSON_NEXT)).endsWith("press Next again.");
+        assertThat(message(2, "no lesson", LabAction.Type.LESSON_CHECK)).isEqualTo("no lesson");
     }
 
-    private String message(int exitCode, String printed, Type type, String... args)
+    private String message(int exitCode, String printed, LabAction.Type type, String... args)
             throws InterruptedException {
         return new LabActionExecutor(
                         journal,
@@ -127,14 +126,14 @@ class LabActionExecutorTest {
 
     @Test
     void aKeyIsNeverParsedAsAnOptionOrShellSyntax() {
-        assertThat(whatIf(Type.PUT, "t2", "--seat", "a; b").command())
+        assertThat(whatIf(LabAction.Type.PUT, "t2", "--seat", "a; b").command())
                 .isEqualTo("labctl ctl --endpoints http://t2 put -- --seat 'a; b'");
     }
 
     @Test
     void aNameThatIsNoNodeRunsNothing() throws InterruptedException {
         var outcome =
-                executor.perform(new LabAction(Type.ISOLATE, List.of("all")), Optional.empty());
+                executor.perform(new LabAction(LabAction.Type.ISOLATE, List.of("all")), Optional.empty());
 
         assertThat(outcome.said()).isEqualTo("the lab has no node all");
         assertThat(ran).isEmpty();
@@ -142,7 +141,7 @@ class LabActionExecutorTest {
 
     @Test
     void onlyConfirmingTheCurrentWarningForcesAFault() throws InterruptedException {
-        var labAction = new LabAction(Type.ISOLATE, List.of("t2"));
+        var labAction = new LabAction(LabAction.Type.ISOLATE, List.of("t2"));
 
         assertThat(executor.perform(labAction, Optional.of("yes")))
                 .isEqualTo(

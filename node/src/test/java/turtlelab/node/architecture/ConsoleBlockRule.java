@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  */
 final class ConsoleBlockRule {
 
-    private static final Pattern PAGE = Pattern.compile("README\\.md|docs/[^/]+\\.md");
+    private static final Pattern PAGE = Pattern.compile("README\\.md|docs/(?!.*decisions/).+\\.md");
     private static final Pattern FENCE = Pattern.compile("\\s*(`{3,}|~{3,})\\s*([^\\s`]*).*");
     private static final Set<String> SHELLS =
             Set.of("sh", "bash", "shell", "zsh", "shell-session", "sh-session");

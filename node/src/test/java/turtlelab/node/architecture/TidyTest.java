@@ -56,7 +56,7 @@ class TidyTest {
     }
 
     @Test
-    void methodsAreShortTypeNamesAreSpecificAndTestsAreEnabled() {
+    void methodsAreShortAndTestsAreEnabled() {
         assertThat(SyntaxRules.check(sources)).isEmpty();
     }
 

@@ -27,49 +27,56 @@ final class StateMutations {
                             "|| applied.index() == 0",
                             "|| applied.index() >= 0",
                             MutationDetector.test(
-                                    "consensus.engine.RaftRecoveryTest#aMemberWithStateNeverSendsTheFirstEntry")),
+                                    "consensus.engine.RaftRecoveryTest#"
+                                            + "aMemberWithStateNeverSendsTheFirstEntry")),
                     new SourceMutation(
                             "a start reads the whole log into memory",
                             "consensus/wal/NewestEntries.java",
                             "while (bytes > maxBytes &&",
                             "while (bytes > Long.MAX_VALUE - maxBytes &&",
                             MutationDetector.test(
-                                    "consensus.engine.LogReplayTest#whatTheStateLacksIsAppliedFromTheDiskInSmallBatches")),
+                                    "consensus.engine.LogReplayTest#"
+                                        + "whatTheStateLacksIsAppliedFromTheDiskInSmallBatches")),
                     new SourceMutation(
                             "a reader that is interrupted closes the state's file for everybody",
                             "storage/files/DiskFile.java",
                             "handle.readFully(into.array(), start, into.remaining());",
                             "handle.getChannel().read(into.duplicate());",
                             MutationDetector.test(
-                                    "storage.InterruptedReadersTest#threadsThatAreInterruptedAllTheTimeReadWhileOthersReadAndCommit")),
+                                    "storage.InterruptedReadersTest#"
+                                        + "threadsThatAreInterruptedAllTheTimeReadWhileOthersReadAndCommit")),
                     new SourceMutation(
                             "two threads change the state at once",
                             "consensus/engine/ApplyWorker.java",
                             "if (!busy.compareAndSet(false, true))",
                             "if (!busy.compareAndSet(busy.get(), true))",
                             MutationDetector.test(
-                                    "consensus.engine.ApplyWorkerTest#aConcurrentApplyIsRejected")),
+                                    "consensus.engine.ApplyWorkerTest#"
+                                            + "aConcurrentApplyIsRejected")),
                     new SourceMutation(
                             "an orderly stop writes an entry that is half applied",
                             "replica/LocalReplica.java",
                             "halfApplied = !atRest;",
                             "halfApplied = false;",
                             MutationDetector.test(
-                                    "replica.ReplicaMaintenanceTest#whatWasLeftHalfAppliedIsNotWritten")),
+                                    "replica.ReplicaMaintenanceTest#"
+                                            + "whatWasLeftHalfAppliedIsNotWritten")),
                     new SourceMutation(
                             "a member goes on after a failed sync of its state",
                             "replica/CommitScheduler.java",
                             "fatal.failed(\"cannot sync the state file\", e);",
                             "",
                             MutationDetector.test(
-                                    "replica.CommitSchedulerTest#aFailedSyncIsFatalForAnyCaller")),
+                                    "replica.CommitSchedulerTest#"
+                                            + "aFailedSyncIsFatalForAnyCaller")),
                     new SourceMutation(
                             "numbers of proposals repeat after a restart",
                             "replica/LocalReplica.java",
                             "new AtomicLong(time.now().toEpochMilli() << 20)",
                             "new AtomicLong()",
                             MutationDetector.test(
-                                    "replica.LocalReplicaTest#anEntryFromBeforeARestartCompletesNoProposal")));
+                                    "replica.LocalReplicaTest#"
+                                            + "anEntryFromBeforeARestartCompletesNoProposal")));
 
     private StateMutations() {}
 }

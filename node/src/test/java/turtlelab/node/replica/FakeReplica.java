@@ -215,56 +215,55 @@ public final class FakeReplica implements Replica {
     /** Supports hashes; the state is in memory, so there is no file to maintain. */
     @Override
     public Maintenance maintenance() {
-        return new Maintenance() {
-            @Override
-            public MaintenanceMetrics metrics() {
-                return new MaintenanceMetrics();
-            }
+        return new FakeMaintenance();
+    }
 
-            @Override
-            public CompletableFuture<KvHash> kvHash(long revision) {
-                return CompletableFuture.completedFuture(state.kv().hash(revision));
-            }
+    private final class FakeMaintenance implements Maintenance {
+        @Override
+        public MaintenanceMetrics metrics() {
+            return new MaintenanceMetrics();
+        }
 
-            @Override
-            public CompletableFuture<Integer> hash() {
-                return CompletableFuture.completedFuture(state.hash());
-            }
+        @Override
+        public CompletableFuture<KvHash> kvHash(long revision) {
+            return CompletableFuture.completedFuture(state.kv().hash(revision));
+        }
 
-            @Override
-            public CompletableFuture<Optional<StateHashes>> stateHashes(
-                    StateHashes.Request request) {
-                var made = hashCheckpoint != null && hashCheckpoint.index() == request.index();
-                return CompletableFuture.completedFuture(
-                        made
-                                ? StateHashes.of(hashCheckpoint, request, state.kv())
-                                : Optional.empty());
-            }
+        @Override
+        public CompletableFuture<Integer> hash() {
+            return CompletableFuture.completedFuture(state.hash());
+        }
 
-            @Override
-            public CorruptionGate corruptionGate() {
-                return corruptionGate;
-            }
+        @Override
+        public CompletableFuture<Optional<StateHashes>> stateHashes(StateHashes.Request request) {
+            var made = hashCheckpoint != null && hashCheckpoint.index() == request.index();
+            return CompletableFuture.completedFuture(
+                    made ? StateHashes.of(hashCheckpoint, request, state.kv()) : Optional.empty());
+        }
 
-            @Override
-            public CompletableFuture<StateSnapshotReader> snapshot() {
-                state.save();
-                return CompletableFuture.completedFuture(storage.snapshot(SnapshotMetadata.ORIGIN));
-            }
+        @Override
+        public CorruptionGate corruptionGate() {
+            return corruptionGate;
+        }
 
-            @Override
-            public CompletableFuture<Void> compacted() {
-                while (state.isCompacting()) {
-                    state.publish(index);
-                }
-                return CompletableFuture.completedFuture(null);
-            }
+        @Override
+        public CompletableFuture<StateSnapshotReader> snapshot() {
+            state.save();
+            return CompletableFuture.completedFuture(storage.snapshot(SnapshotMetadata.ORIGIN));
+        }
 
-            @Override
-            public CompletableFuture<Void> defragment() {
-                return CompletableFuture.completedFuture(null);
+        @Override
+        public CompletableFuture<Void> compacted() {
+            while (state.isCompacting()) {
+                state.publish(index);
             }
-        };
+            return CompletableFuture.completedFuture(null);
+        }
+
+        @Override
+        public CompletableFuture<Void> defragment() {
+            return CompletableFuture.completedFuture(null);
+        }
     }
 
     @Override

@@ -72,7 +72,7 @@ final class HeapTableTest {
     @ParameterizedTest
     @MethodSource("cells")
     void itServesOrRefusesAndStartsAgain(Cell cell) throws Exception {
-        var node = new TestNode(directory, 61, 1);
+        var node = new TestNode(directory, 215, 1);
         var load = LOADS.get(cell.load).get();
         try (var process = start(node, cell)) {
             load.run(address(node), SECONDS > 0 ? Duration.ofSeconds(SECONDS) : SHORT_RUN);

@@ -13,16 +13,14 @@ import io.etcd.jetcd.api.WatchGrpc;
 import io.etcd.jetcd.api.lock.LockGrpc;
 import io.etcd.jetcd.api.lock.LockRequest;
 import io.grpc.CallOptions;
-import io.grpc.InsecureChannelCredentials;
+import io.grpc.Channel;
+import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.TlsChannelCredentials;
-import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import java.net.ConnectException;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -30,12 +28,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.logging.Level;
-import java.util.logging.Logger;
+import java.util.function.Function;
 import turtlelab.checker.history.ObservedChange;
 import turtlelab.checker.history.OpReply;
 import turtlelab.checker.history.OpRequest;
-import turtlelab.common.tls.Tls;
+import turtlelab.etcdctl.client.CtlCredentials;
+import turtlelab.etcdctl.client.GrpcChannels;
+import turtlelab.etcdctl.client.LoginInterceptor;
 
 /** A client of one member over etcd's v3 gRPC API. */
 public final class GrpcCheckClient implements CheckClient {
@@ -43,16 +42,9 @@ public final class GrpcCheckClient implements CheckClient {
     private static final Duration WATCH_DURATION = Duration.ofSeconds(3);
     private static final Duration HASH_TIMEOUT = Duration.ofSeconds(20);
 
-    /** Strong references: the JDK loses the level of an unreferenced logger. */
-    private static final List<Logger> LIBRARY_LOGGERS =
-            List.of(Logger.getLogger("io.grpc"), Logger.getLogger("io.netty"));
-
-    static {
-        LIBRARY_LOGGERS.forEach(it -> it.setLevel(Level.SEVERE));
-    }
-
     private final String name;
     private final ManagedChannel channel;
+    private final Optional<LoginInterceptor> login;
     private final PrefixCodec prefix;
     private final Duration timeout;
 
@@ -62,23 +54,13 @@ public final class GrpcCheckClient implements CheckClient {
      * @param prefix the prefix of all keys; ends in a slash
      * @param timeout the time after which a request's outcome is unknown
      */
-    public GrpcCheckClient(String name, URI url, Tls tls, String prefix, Duration timeout) {
+    public GrpcCheckClient(
+            String name, URI url, CtlCredentials credentials, String prefix, Duration timeout) {
         this.name = name;
         this.prefix = new PrefixCodec(prefix);
         this.timeout = timeout;
-        var credentials =
-                Tls.isHttps(url.toString())
-                        ? TlsChannelCredentials.newBuilder()
-                                .keyManager(tls.keyManagers())
-                                .trustManager(tls.trustManager())
-                                .build()
-                        : InsecureChannelCredentials.create();
-        channel =
-                NettyChannelBuilder.forAddress(
-                                new InetSocketAddress(url.getHost(), url.getPort()), credentials)
-                        .directExecutor()
-                        .disableRetry()
-                        .build();
+        login = credentials.login();
+        channel = GrpcChannels.to(url.toString(), credentials).disableRetry().build();
     }
 
     @Override
@@ -176,11 +158,14 @@ public final class GrpcCheckClient implements CheckClient {
     public void watch(long revision, Consumer<List<ObservedChange>> listener) {
         try {
             var messages =
-                    ClientCalls.blockingServerStreamingCall(
-                            channel,
-                            WatchGrpc.getWatchMethod(),
-                            within(WATCH_DURATION),
-                            prefix.watch(revision));
+                    authenticated(
+                            WATCH_DURATION,
+                            it ->
+                                    ClientCalls.blockingServerStreamingCall(
+                                            it,
+                                            WatchGrpc.getWatchMethod(),
+                                            CallOptions.DEFAULT,
+                                            prefix.watch(revision)));
             while (messages.hasNext()) {
                 var events = messages.next().getEventsList();
                 if (!events.isEmpty()) {
@@ -210,11 +195,14 @@ public final class GrpcCheckClient implements CheckClient {
         try {
             var request = HashKVRequest.newBuilder().setRevision(revision).build();
             var sum =
-                    ClientCalls.blockingUnaryCall(
-                            channel,
-                            MaintenanceGrpc.getHashKVMethod(),
-                            within(HASH_TIMEOUT),
-                            request);
+                    authenticated(
+                            HASH_TIMEOUT,
+                            it ->
+                                    ClientCalls.blockingUnaryCall(
+                                            it,
+                                            MaintenanceGrpc.getHashKVMethod(),
+                                            CallOptions.DEFAULT,
+                                            request));
             return Optional.of(
                     new KvHash(sum.getCompactRevision(), Integer.toUnsignedLong(sum.getHash())));
         } catch (StatusRuntimeException _) {
@@ -223,11 +211,17 @@ public final class GrpcCheckClient implements CheckClient {
     }
 
     private <Q, A> A call(MethodDescriptor<Q, A> method, Q request) {
-        return ClientCalls.blockingUnaryCall(channel, method, within(timeout), request);
+        return authenticated(
+                timeout,
+                it -> ClientCalls.blockingUnaryCall(it, method, CallOptions.DEFAULT, request));
     }
 
-    private static CallOptions within(Duration limit) {
-        return CallOptions.DEFAULT.withDeadlineAfter(limit.toNanos(), TimeUnit.NANOSECONDS);
+    /** Only a request that was rejected for its token, and so not applied, is sent again. */
+    private <T> T authenticated(Duration limit, Function<Channel, T> call) {
+        var limited =
+                GrpcChannels.withDeadline(
+                        channel, Deadline.after(limit.toNanos(), TimeUnit.NANOSECONDS));
+        return login.isPresent() ? login.get().call(limited, call) : call.apply(limited);
     }
 
     @Override

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import turtlelab.checker.history.OpRequest;
 import turtlelab.checker.history.OpRequest.Guard;
-import turtlelab.checker.history.OpRequest.Type;
 import turtlelab.checker.history.OpRequest.Write;
 
 /** A generator of one client's operations for each {@link Workload}. */
@@ -82,7 +81,7 @@ record OperationGenerator(RecordingClient client) {
                         && client.send(OpRequest.put(key, client.newValue(), lease)).succeeded();
         for (int left = 1 + client.pick(3); alive && left > 0; left--) {
             client.pause(KEEPALIVE_INTERVAL);
-            alive = client.send(OpRequest.withLease(Type.KEEPALIVE, lease)).ttl() > 0;
+            alive = client.send(OpRequest.withLease(OpRequest.Type.KEEPALIVE, lease)).ttl() > 0;
         }
     }
 
@@ -91,7 +90,7 @@ record OperationGenerator(RecordingClient client) {
         if (!client.send(OpRequest.grant(lease, ttl)).succeeded()) {
             return;
         }
-        if (client.send(OpRequest.withLease(Type.LOCK, lease)).succeeded()) {
+        if (client.send(OpRequest.withLease(OpRequest.Type.LOCK, lease)).succeeded()) {
             for (var token : client.send(OpRequest.get(OpRequest.lockKey(lease))).seen()) {
                 client.pause(holdTime);
                 client.send(
@@ -101,7 +100,7 @@ record OperationGenerator(RecordingClient client) {
                                 new Write("fenced", client.newValue())));
             }
         }
-        client.send(OpRequest.withLease(Type.REVOKE, lease));
+        client.send(OpRequest.withLease(OpRequest.Type.REVOKE, lease));
         client.pause(LOCK_INTERVAL);
     }
 }

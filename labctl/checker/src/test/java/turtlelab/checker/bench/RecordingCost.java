@@ -13,7 +13,7 @@ import turtlelab.checker.workload.HistoryRecorder;
 import turtlelab.checker.workload.RecordingPlan;
 import turtlelab.checker.workload.Workload;
 import turtlelab.common.base.Clock;
-import turtlelab.common.tls.Tls;
+import turtlelab.etcdctl.client.CtlCredentials;
 
 /**
  * A benchmark of throughput with and without recording, in alternate seconds; watches run in both.
@@ -33,7 +33,7 @@ final class RecordingCost {
                                         new GrpcCheckClient(
                                                 it,
                                                 URI.create(it),
-                                                Tls.NONE,
+                                                CtlCredentials.OPEN,
                                                 "cost/",
                                                 Duration.ofSeconds(5)))
                         .toList();

@@ -1,20 +1,12 @@
 package turtlelab.etcdctl.client;
 
-import io.grpc.CallOptions;
 import io.grpc.Channel;
-import io.grpc.ChannelCredentials;
-import io.grpc.ClientCall;
-import io.grpc.ClientInterceptor;
-import io.grpc.ClientInterceptors;
 import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
-import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.ChannelOption;
 import java.net.ConnectException;
-import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.net.SocketException;
 import java.net.UnknownHostException;
@@ -26,24 +18,13 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import javax.net.ssl.SSLHandshakeException;
-import turtlelab.common.base.SocketUrl;
 
 /**
  * A v3 gRPC client that tries its endpoints in order. A write fails over only if it cannot have
  * been applied. If no endpoint responds, they are resolved again. Not thread-safe.
  */
 public final class GrpcCluster implements AutoCloseable {
-
-    /** Held, because the JDK forgets the level of a logger that nobody holds. */
-    private static final List<Logger> LIBRARIES =
-            List.of(Logger.getLogger("io.grpc"), Logger.getLogger("io.netty"));
-
-    static {
-        LIBRARIES.forEach(it -> it.setLevel(Level.SEVERE));
-    }
 
     /** How long to wait for a handshake before trying the next endpoint. */
     private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(1);
@@ -139,7 +120,7 @@ public final class GrpcCluster implements AutoCloseable {
             throws GrpcCallException {
         try {
             var channel = channels.computeIfAbsent(endpoint, this::open);
-            var limited = ClientInterceptors.intercept(channel, until(deadline));
+            var limited = GrpcChannels.withDeadline(channel, deadline);
             var login = ctlCredentials.login();
             return login.isPresent() ? login.get().call(limited, call) : call.apply(limited);
         } catch (StatusRuntimeException e) {
@@ -168,12 +149,8 @@ public final class GrpcCluster implements AutoCloseable {
     }
 
     private ManagedChannel open(String endpoint) {
-        var credentials = ctlCredentials.credentials(endpoint);
         var builder =
-                SocketUrl.parse(endpoint)
-                        .map(url -> UnixGrpcChannels.to(url, credentials))
-                        .orElseGet(() -> tcpChannel(address(endpoint), credentials))
-                        .directExecutor()
+                GrpcChannels.to(endpoint, ctlCredentials)
                         .maxInboundMessageSize(Integer.MAX_VALUE)
                         .withOption(
                                 ChannelOption.CONNECT_TIMEOUT_MILLIS,
@@ -187,40 +164,8 @@ public final class GrpcCluster implements AutoCloseable {
         return builder.build();
     }
 
-    /** gRPC rejects an address whose name has an underscore, but accepts it as an authority. */
-    private static NettyChannelBuilder tcpChannel(
-            InetSocketAddress address, ChannelCredentials credentials) {
-        var host = address.getHostString();
-        if (!host.contains("_")) {
-            return NettyChannelBuilder.forAddress(address, credentials);
-        }
-        if (address.isUnresolved()) {
-            throw Status.UNAVAILABLE.withCause(new UnknownHostException(host)).asRuntimeException();
-        }
-        var numeric =
-                new InetSocketAddress(address.getAddress().getHostAddress(), address.getPort());
-        return NettyChannelBuilder.forAddress(numeric, credentials).overrideAuthority(host);
-    }
-
-    private static InetSocketAddress address(String endpoint) {
-        var authority = endpoint.replaceFirst("^\\w+://", "").replaceFirst("/.*$", "");
-        int colon = authority.lastIndexOf(':');
-        var host = authority.substring(0, colon).replaceAll("[\\[\\]]", "");
-        return new InetSocketAddress(host, Integer.parseInt(authority.substring(colon + 1)));
-    }
-
     private static Deadline deadline(Duration limit) {
         return Deadline.after(limit.toNanos(), TimeUnit.NANOSECONDS);
-    }
-
-    private static ClientInterceptor until(Deadline deadline) {
-        return new ClientInterceptor() {
-            @Override
-            public <Q, A> ClientCall<Q, A> interceptCall(
-                    MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
-                return next.newCall(method, options.withDeadline(deadline));
-            }
-        };
     }
 
     @Override

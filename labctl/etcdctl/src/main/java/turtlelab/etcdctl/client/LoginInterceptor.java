@@ -48,7 +48,7 @@ public final class LoginInterceptor implements ClientInterceptor {
     }
 
     /** A call rejected for its token was not applied, so it is retried once. */
-    <T> T call(Channel channel, Function<Channel, T> call) {
+    public <T> T call(Channel channel, Function<Channel, T> call) {
         var signed = ClientInterceptors.intercept(channel, this);
         try {
             return call.apply(signed);

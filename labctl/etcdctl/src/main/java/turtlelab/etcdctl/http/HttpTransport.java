@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
 import javax.net.ssl.SSLHandshakeException;
-import turtlelab.common.base.SocketUrl;
 import turtlelab.common.tls.Tls;
 
 /**
@@ -30,8 +29,8 @@ public record HttpTransport(Duration timeout, Optional<String> credentials, Tls 
 
     /** Sends a request to this endpoint. */
     public V2Reply execute(String endpoint, V2HttpRequest request) throws NoReplyException {
-        if (SocketUrl.parse(endpoint).isPresent()) {
-            return new UnixHttpCall(this, endpoint).send(request);
+        if (SocketHttpCall.isNeededFor(endpoint)) {
+            return new SocketHttpCall(this, endpoint).send(request);
         }
         var url = URI.create(endpoint + request.path());
         boolean isConnected = false;

@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import turtlelab.common.base.SocketUrl;
 
 /**
  * A client whose timeout covers only the response headers. That needs the JDK's HttpClient, which
@@ -49,8 +48,8 @@ public final class LongPollTransport {
     /** Sends a request to this endpoint. */
     public V2StreamingReply send(String endpoint, V2HttpRequest request)
             throws NoReplyException, InterruptedException {
-        if (SocketUrl.parse(endpoint).isPresent()) {
-            return new UnixHttpCall(transport, endpoint).open(request);
+        if (SocketHttpCall.isNeededFor(endpoint)) {
+            return new SocketHttpCall(transport, endpoint).open(request);
         }
         var url = URI.create(endpoint + request.path());
         var builder = HttpRequest.newBuilder(url).method(request.method().name(), body(request));

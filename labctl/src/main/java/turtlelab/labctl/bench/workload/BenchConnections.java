@@ -1,13 +1,13 @@
 package turtlelab.labctl.bench.workload;
 
 import io.grpc.ManagedChannel;
-import io.grpc.netty.NettyChannelBuilder;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import turtlelab.etcdctl.client.CtlCredentials;
+import turtlelab.etcdctl.client.GrpcChannels;
 
 /** A few gRPC connections, spread over nodes in the order given. */
 public final class BenchConnections implements AutoCloseable {
@@ -33,10 +33,7 @@ public final class BenchConnections implements AutoCloseable {
     }
 
     private static ManagedChannel channel(URI url, CtlCredentials ctlCredentials) {
-        return NettyChannelBuilder.forAddress(
-                        url.getHost(), url.getPort(), ctlCredentials.credentials(url.toString()))
-                .directExecutor()
-                .build();
+        return GrpcChannels.to(url.toString(), ctlCredentials).build();
     }
 
     /** The connection of the n-th client. */

@@ -100,7 +100,8 @@ final class RecordOptions {
                         new HistoryRecorder(
                                 target.connect(
                                         prefix.endsWith("/") ? prefix : prefix + "/",
-                                        Optional.ofNullable(anomaly)),
+                                        Optional.ofNullable(anomaly),
+                                        ClientVariables.login(lab.session().environment())),
                                 history,
                                 time,
                                 new SplittableRandom())) {

@@ -20,7 +20,7 @@ class ConfigCommandTest {
 
     @BeforeEach
     void writeLabFile() throws IOException {
-        TestLabs.writeFile(folder, 83, 3);
+        TestLabs.writeFile(folder, 183, 3);
     }
 
     private LabctlRun labctl(String... args) {

@@ -15,6 +15,7 @@ final class HostRegistration {
     private final HostConfig config;
     private final String hostId;
     private volatile long lease;
+    private boolean claimed;
     private boolean offered;
 
     /**
@@ -48,8 +49,12 @@ final class HostRegistration {
             throws IOException, GatewayException, NameTakenException {
         if (lease == 0 || (leaseSuspect && !keys.keepAlive(lease))) {
             lease = keys.grant(config.lease().toSeconds());
-            claim(keys);
+            claimed = false;
             offered = false;
+        }
+        if (!claimed) {
+            claim(keys);
+            claimed = true;
         }
         var wanted = offers && keys.get(AutoKeys.REVOKED + config.name()).isEmpty();
         if (wanted && !offered) {

@@ -52,7 +52,7 @@ final class LeaderFailureTest {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = ProcessCluster.start(directory, 42, 3);
+        cluster = ProcessCluster.start(directory, 214, 3);
     }
 
     @AfterAll

@@ -89,7 +89,7 @@ final class UnixSocketsTest {
     @Test
     void anyOtherFileStays() throws Exception {
         Files.writeString(socketPath(), "mine");
-        assertThatThrownBy(() -> start(4)).hasMessageEndingWith("choose another");
+        assertThatThrownBy(() -> start(4)).hasMessageEndingWith("choose another path");
         assertThat(socketPath()).hasContent("mine");
     }
 

@@ -6,22 +6,29 @@ import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.StandardProtocolFamily;
+import java.net.URI;
+import java.net.UnknownHostException;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 import turtlelab.common.base.SocketUrl;
+import turtlelab.common.base.UrlAuthority;
+import turtlelab.common.tls.Tls;
 
 /**
- * An HTTP request over a Unix socket, which neither JDK client supports. It uses HTTP/1.0, so the
- * response is not chunked and ends with the connection.
+ * An HTTP request that the JDK's clients cannot send: over a Unix socket, or to a host name with an
+ * underscore. It uses HTTP/1.0, so the response is not chunked and ends with the connection.
  */
-final class UnixHttpCall {
+final class SocketHttpCall {
     private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] ([0-9]{3})");
     private static final Pattern INDEX = Pattern.compile("(?im)^X-Etcd-Index: *([0-9]{1,18})");
     private static final Duration FOR_EVER = Duration.ofDays(365);
@@ -30,7 +37,7 @@ final class UnixHttpCall {
 
     private final HttpTransport transport;
     private final String endpoint;
-    private final SocketUrl url;
+    private final Optional<SocketUrl> unix;
     private volatile @Nullable SocketChannel channel;
     private volatile boolean timedOut;
 
@@ -38,10 +45,14 @@ final class UnixHttpCall {
         T take() throws IOException;
     }
 
-    UnixHttpCall(HttpTransport transport, String endpoint) {
+    SocketHttpCall(HttpTransport transport, String endpoint) {
         this.transport = transport;
         this.endpoint = endpoint;
-        this.url = SocketUrl.parse(endpoint).orElseThrow();
+        this.unix = SocketUrl.parse(endpoint);
+    }
+
+    static boolean isNeededFor(String endpoint) {
+        return SocketUrl.parse(endpoint).isPresent() || URI.create(endpoint).getHost() == null;
     }
 
     /** Reads the whole response within the transport's timeout. */
@@ -100,20 +111,39 @@ final class UnixHttpCall {
 
     private Socket connect() throws NoReplyException {
         try {
-            var opened = SocketChannel.open(StandardProtocolFamily.UNIX);
+            var opened =
+                    unix.isPresent()
+                            ? SocketChannel.open(StandardProtocolFamily.UNIX)
+                            : SocketChannel.open();
             channel = opened;
             if (timedOut) disconnect();
-            opened.connect(url.address());
+            opened.connect(unix.isPresent() ? unix.get().address() : tcpAddress());
             var plain = new ChannelSocket(opened);
-            return url.secure() ? secured(plain) : plain;
+            return unix.map(SocketUrl::secure).orElse(Tls.isHttps(endpoint))
+                    ? secured(plain)
+                    : plain;
         } catch (IOException e) {
-            throw NoReplyException.notConnected(url, timedOut ? new IOException("i/o timeout") : e);
+            var cause = timedOut ? new IOException("i/o timeout") : e;
+            throw unix.isPresent()
+                    ? NoReplyException.notConnected(unix.get(), cause)
+                    : NoReplyException.notConnected(URI.create(endpoint), cause);
         }
+    }
+
+    private InetSocketAddress tcpAddress() throws UnknownHostException {
+        int port = UrlAuthority.of(URI.create(endpoint)).port();
+        int standard = Tls.isHttps(endpoint) ? 443 : 80;
+        return new InetSocketAddress(InetAddress.getByName(host()), port < 0 ? standard : port);
+    }
+
+    private String host() {
+        return unix.map(SocketUrl::host)
+                .orElseGet(() -> UrlAuthority.of(URI.create(endpoint)).host());
     }
 
     private Socket secured(Socket plain) throws IOException {
         var sockets = transport.tls().context().getSocketFactory();
-        var socket = (SSLSocket) sockets.createSocket(plain, url.host(), 0, true);
+        var socket = (SSLSocket) sockets.createSocket(plain, host(), 0, true);
         var parameters = socket.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         socket.setSSLParameters(parameters);
@@ -123,7 +153,7 @@ final class UnixHttpCall {
 
     private String text(V2HttpRequest request) {
         var text = new StringBuilder(request.method() + " " + request.path() + " HTTP/1.0" + END);
-        text.append("Host: " + url.host() + END);
+        text.append("Host: " + host() + END);
         transport.authorization().ifPresent(it -> text.append("Authorization: " + it + END));
         if (!request.type().isEmpty()) text.append("Content-Type: " + request.type() + END);
         text.append("Content-Length: " + request.body().getBytes(UTF_8).length + END);

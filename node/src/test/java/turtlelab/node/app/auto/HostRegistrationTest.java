@@ -1,0 +1,91 @@
+package turtlelab.node.app.auto;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import turtlelab.common.base.Json;
+import turtlelab.common.client.GatewayCluster;
+import turtlelab.common.client.GatewayException;
+import turtlelab.common.client.RemoteKeySpace;
+import turtlelab.common.membership.auto.AutoKeys;
+
+class HostRegistrationTest {
+    private final List<String> puts = new CopyOnWriteArrayList<>();
+    private volatile boolean leaseAlive = true;
+    private volatile boolean txnFails;
+
+    @Test
+    void aHostVolunteersAgainAfterItsLeaseExpiredAndTheFirstAttemptFailed() throws Exception {
+        var server =
+                HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
+        server.createContext("/", this::respond);
+        server.start();
+        try {
+            var urls = List.of("http://127.0.0.1:" + server.getAddress().getPort());
+            var timeout = Duration.ofSeconds(30);
+            var keys = new RemoteKeySpace(new GatewayCluster(urls, timeout));
+            var config =
+                    new HostConfig(
+                            "h1",
+                            Path.of(""),
+                            new HostConfig.Addresses(urls, urls),
+                            urls,
+                            3,
+                            true,
+                            "",
+                            timeout,
+                            null);
+            var host = new HostRegistration(config, "id");
+            host.register(keys, true);
+            leaseAlive = false;
+            host.keepAlive(keys);
+            txnFails = true;
+            assertThatThrownBy(() -> host.register(keys, true))
+                    .isInstanceOf(GatewayException.class);
+            leaseAlive = true;
+            txnFails = false;
+            puts.clear();
+
+            host.register(keys, true);
+
+            assertThat(puts).contains(AutoKeys.NAME + "h1", AutoKeys.VOLUNTEER + "h1");
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    private void respond(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            var path = exchange.getRequestURI().getPath();
+            var request = Json.read(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+            if (path.endsWith("/put")) {
+                puts.add(
+                        new String(
+                                Base64.getDecoder().decode(request.path("key").asText()), UTF_8));
+            }
+            var response =
+                    Map.of(
+                            "ID",
+                            1,
+                            "succeeded",
+                            true,
+                            "result",
+                            Map.of("TTL", leaseAlive ? 30 : 0));
+            exchange.sendResponseHeaders(txnFails && path.endsWith("/txn") ? 503 : 200, 0);
+            exchange.getResponseBody().write(Json.write(response).getBytes(UTF_8));
+        }
+    }
+}
