@@ -1,5 +1,5 @@
 title: Your first cluster
-goal: You can raise a cluster, write at one of its nodes and read at any other.
+goal: You can start a cluster, write at one of its nodes and read at any other.
 minutes: 8
 start:
   waiting: { turtle1: {}, turtle2: {}, turtle3: {} }
@@ -10,14 +10,14 @@ steps:
       answers: [it says OK, it says OK and tells the others later, it never says OK]
       right: it never says OK
       because: >-
-        turtle1 knows that the cluster has three members. A write counts when more than half of
-        them have it, and one of three is not enough. That is why the nodes of a new cluster are
+        turtle1 knows that the cluster has three members. A write is committed only when a majority has
+        stored it, and one of three is not a majority. That is why the nodes of a new cluster are
         started together: a script that waits for the first one to be ready waits for ever.
     check:
       - once: { running: 1 }
         else: Exactly one turtle should run. `labctl start turtle1` starts it, `labctl stop turtle2 turtle3` stops others.
       - once: { write: not ok, running: 1 }
-        else: Nobody has tried to write at the lone turtle. Do it with `labctl ctl put greeting hello`.
+        else: No write was attempted with one turtle running. Run `labctl ctl put greeting hello`.
     hints:
       - Type the two commands of the step, one after the other. The second one takes five seconds, and its error is what you are meant to see.
     solve:
@@ -29,8 +29,8 @@ steps:
       answers: [turtle1 because it was first, turtle3 because it has the highest number, any of them]
       right: any of them
       because: >-
-        Each turtle waits for a leader for a random time, and then asks the others for their votes.
-        Whoever asks first usually wins. No setting names a leader.
+        Each turtle waits a random time for a leader, its election timeout. Then it becomes a candidate
+        and requests votes. The first candidate usually wins. No setting names a leader.
     check:
       - now: { healthy: 3 }
         else: Not all three are healthy. `labctl start` starts those that do not run.
@@ -47,15 +47,16 @@ steps:
       answers: [always the new value, the new value after a moment, nothing]
       right: always the new value
       because: >-
-        Before turtle3 answers, it asks the leader how far the log has got, and waits until it has
-        come that far itself. So the cluster behaves as if there were one copy of the data.
+        turtle3 asks the leader for its commit index, and applies the log up to that index before it
+        responds. This is called ReadIndex. So the cluster behaves as if there were one copy of the
+        data.
     check:
       - once: { write: ok, key: greeting, at: turtle1 }
-        else: Nobody has written greeting at turtle1. Name it with `--endpoints {turtle1}`.
+        else: greeting was not written at turtle1. Name it with `--endpoints {turtle1}`.
       - later: { read: greeting, exit: 0, at: not turtle1 }
         else: greeting is written. Now read it at another turtle, such as {turtle3}.
     hints:
-      - "`--endpoints` says which turtle is asked. Without it `labctl ctl` takes any."
+      - "`--endpoints` selects the turtle. Without it, `labctl ctl` uses any of them."
     solve:
       - labctl ctl --endpoints {turtle1} put greeting hello
       - labctl ctl --endpoints {turtle3} get greeting
@@ -65,20 +66,20 @@ steps:
       answers: ["yes", "no"]
       right: "yes"
       because: >-
-        A majority had the write on disk before you read OK. A turtle that finds data in its folder
-        goes on as the member it was; its list of first members matters only at its very first start.
+        A majority had the write on disk before you read OK. A restarted turtle recovers its data from
+        its write-ahead log (WAL). The initial member list is used only at the first start.
     check:
       - once: { running: 0 }
         else: The three have not all been stopped yet.
       - later: { read: greeting, exit: 0, key: greeting }
         else: Start them again, and read greeting.
     hints:
-      - "`labctl stop` keeps the data. `labctl down` would remove them."
+      - "`labctl stop` keeps the data. `labctl down` would delete it."
     solve:
       - labctl config turtle1
       - labctl stop
       - labctl start
       - labctl ctl get greeting
 why: >-
-  A cluster is a few copies of one log, and a rule: only what a majority has stored counts. Outside
-  of lessons, `labctl up` makes and starts such a cluster in one go.
+  Raft replicates one log to all members, and commits an entry once a majority has stored it. Outside
+  lessons, `labctl up` creates and starts such a cluster.

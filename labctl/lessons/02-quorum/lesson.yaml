@@ -10,28 +10,27 @@ steps:
       answers: ["yes, after a moment", only when the leader is back, "no"]
       right: "yes, after a moment"
       because: >-
-        Three of five are a majority. They miss the leader's heartbeats, and elect one of themselves
-        within a second or two. That is why five is a good size: one member may break while another
-        is down for maintenance.
+        Three of five are a majority. They detect that the leader is gone, and elect a new one. That is
+        why five is a good size: one member can fail while another is down for maintenance.
     check:
       - once: { running: 3 }
         else: Kill two turtles, so that three are left.
       - once: { write: ok, running: 3 }
         else: No write has succeeded with three turtles. Try `labctl ctl put greeting again`.
     hints:
-      - A write that falls into the election may fail. Just repeat it.
+      - A write during the election may fail. Retry it.
     solve:
       - labctl kill turtle1 turtle2
       - until: { healthy: 3 }
       - labctl ctl put greeting again
   - name: three-down
     predict:
-      ask: Two turtles are left, each with a whole copy of the data. What still works?
+      ask: Two turtles are left, each with a full copy of the data. What still works?
       answers: [reads and writes, reads, not even a plain read]
       right: not even a plain read
       because: >-
-        The two cannot know whether the other three are dead, or only out of reach and writing
-        happily. Any answer might be out of date, so they give none.
+        The two cannot know whether the other three are down, or only unreachable and still committing
+        writes. Their data might be stale (out of date), so the read fails too.
     check:
       - once: { running: 2 }
         else: Kill one more, so that two are left.
@@ -40,7 +39,7 @@ steps:
       - once: { read: greeting, exit: not 0, running: 2 }
         else: Try to read greeting, too.
     hints:
-      - Both commands wait five seconds before they give up.
+      - Both commands wait five seconds before they time out.
     solve:
       - fails: labctl what-if kill turtle3
       - labctl kill turtle3
@@ -49,7 +48,7 @@ steps:
   - name: old-news
     check:
       - once: { read: greeting, serializable: true, exit: 0, running: at most 2 }
-        else: Nobody has asked one of the two for its own copy of greeting.
+        else: Run a serializable read of greeting while two turtles are left.
     hints:
       - "`labctl ctl get greeting --consistency=s`"
     solve:
@@ -60,19 +59,19 @@ steps:
       answers: [any one, the old leader, all three]
       right: any one
       because: >-
-        Any three are a majority. And any two majorities share a member, so somebody among them has
-        every acknowledged write. Only a member that has them all can win the election.
+        Any three are a majority. And any two majorities share a member, so one of the three has every
+        committed write. Raft elects only a member that has them all.
     check:
       - now: { healthy: at least 3 }
-        else: Fewer than three turtles are healthy. Start one of the dead.
+        else: Fewer than three turtles are healthy. Start a stopped one.
       - once: { write: ok }
-        else: The cluster is back. Prove it with a write.
+        else: The cluster is back. Confirm it with a write.
     hints:
       - "`labctl status` shows which ones are stopped."
     solve:
       - labctl start turtle2
       - labctl ctl put greeting back
 why: >-
-  A quorum is more than half of the members, whether they run or not. Three bear one failure, five
-  bear two. Four bear only one, like three, so clusters have odd sizes. `labctl quorum --members 4`
-  does such sums for you.
+  A quorum is more than half of the members, whether they run or not. Three members tolerate one
+  failure, five tolerate two. Four tolerate only one, so clusters have odd sizes.
+  `labctl quorum --members 4` calculates this failure tolerance.

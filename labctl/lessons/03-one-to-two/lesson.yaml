@@ -1,5 +1,5 @@
 title: The hole between one and two
-goal: You can grow a cluster without a gap in its service.
+goal: You can grow a cluster without downtime.
 minutes: 8
 after: quorum
 start:
@@ -12,12 +12,13 @@ start:
 steps:
   - name: announce
     predict:
-      ask: turtle2 is announced, and has not started yet. What does turtle1 do meanwhile?
-      answers: [it serves as before, it serves reads only, it serves nobody]
-      right: it serves nobody
+      ask: turtle2 has been added, but has not started yet. What does turtle1 do meanwhile?
+      answers: [it serves as before, it serves reads only, it serves no requests]
+      right: it serves no requests
       because: >-
-        A member counts from the moment it is added. The quorum of two is two, and only one runs.
-        You cannot even take the addition back, since that is a write as well.
+        A voting member counts toward the quorum from the moment it is added. The quorum of two is two,
+        and only one runs. You cannot even undo the addition, because a membership change also needs a
+        quorum.
     check:
       - once: { members: 2 }
         else: The cluster does not know of turtle2 yet. Add it with `labctl ctl member add`.
@@ -33,7 +34,7 @@ steps:
       ask: Both run. How many of the two may fail now?
       answers: [none, one]
       right: none
-      because: Each of them is needed for the quorum. Two machines are twice as likely to stop you as one.
+      because: Each of them is needed for the quorum. Two machines are twice as likely to cause an outage as one.
     check:
       - now: { voters: 2, healthy: 2 }
         else: turtle2 is not healthy yet. Start it.
@@ -47,19 +48,19 @@ steps:
   - name: learner
     predict:
       ask: A learner is added and never starts. What does that cost the cluster?
-      answers: [nothing, one failure that it could bear, its quorum]
+      answers: [nothing, one failure that it could tolerate, its quorum]
       right: nothing
-      because: A learner has no vote, so no quorum counts on it. It gets its vote only when it runs and has caught up.
+      because: A learner does not count toward the quorum. It is promoted to voter only after it has caught up with the leader.
     check:
       - now: { voters: 3, healthy: 3 }
-        else: There are not three healthy voters yet. `labctl add turtle3` brings the third.
+        else: There are not three healthy voters yet. `labctl add turtle3` adds the third.
       - once: { read: one, answer: uno, at: turtle3 }
-        else: Ask turtle3 for the key one, which is older than it.
+        else: Read the key one at turtle3.
     hints:
       - "`labctl add turtle3` prints the address of turtle3. Give that to `--endpoints`."
     solve:
       - labctl add turtle3
       - labctl ctl --endpoints {turtle3} get one
 why: >-
-  Changing the members changes the quorum, at once. So add one member at a time, as a learner first,
-  and do not rest at an even number. `labctl compare add` draws both ways side by side.
+  A membership change alters the quorum immediately. Add one member at a time, as a learner first, and
+  end with an odd number. `labctl compare add` compares both methods.

@@ -1,5 +1,5 @@
 title: Two clusters under one name
-goal: You can found a cluster by DNS in the right order, and tell when that went wrong.
+goal: You can bootstrap a cluster from DNS in the right order, and tell when that went wrong.
 minutes: 10
 after: one-to-two
 start:
@@ -7,28 +7,28 @@ start:
 steps:
   - name: hurry
     predict:
-      ask: Each node is started as soon as its own records are in DNS. What comes of it?
+      ask: Each node is started as soon as its own records are in DNS. What is the result?
       answers: [one cluster of three, nothing starts, several clusters]
       right: several clusters
       because: >-
-        A node takes what DNS says at the moment of its first start for the whole list. The first
-        one saw only itself, and founded a cluster of one. The others saw longer lists, and each
-        list makes another cluster.
+        A node uses the DNS records at its first start as the complete member list. The first node saw
+        only itself, and bootstrapped a cluster of one. The others saw longer lists, and each list
+        defines a different cluster. This is a split bootstrap.
     check:
       - now: { clusters: at least 2 }
-        else: The accident has not happened yet. If a cluster stands, `labctl dns-cluster destroy` makes room for it.
+        else: The nodes have not been started one by one yet. If a cluster exists, run `labctl dns-cluster destroy` first.
     hints:
       - "`labctl dns-cluster create --one-by-one`"
     solve:
       - labctl dns-cluster create --one-by-one
   - name: diagnose
     predict:
-      ask: Will the first node take a write?
+      ask: Will the first node accept a write?
       answers: ["yes", "no"]
       right: "yes"
       because: >-
-        It is a whole and healthy cluster of one. That makes this accident so mean: a quick test
-        is green, and you believe in three copies while you have one.
+        It is a healthy cluster of one. That makes a split bootstrap easy to miss: a quick test passes,
+        but the data has one replica instead of three.
     check:
       - once: { write: ok, clusters: at least 2 }
         else: No write has succeeded yet. Send one to the first node, at the address in the text.
@@ -41,12 +41,12 @@ steps:
       - fails: labctl dns check
   - name: in-order
     predict:
-      ask: All records are right by now. Would a restart of the three mend it?
+      ask: All records are right by now. Would a restart of the three fix the cluster?
       answers: ["yes", "no"]
       right: "no"
       because: >-
-        A node asks DNS only while it has no data. After that it knows which cluster it belongs to,
-        and never asks again. The wrong ones must lose their data.
+        A node queries DNS only while it has no data. After that it knows which cluster it belongs to,
+        so the data of the wrongly bootstrapped nodes must be deleted.
     check:
       - now: { clusters: 1, members: 3, healthy: 3 }
         else: There is no single cluster of three healthy members yet. Destroy the old nodes, then create new ones.
@@ -59,5 +59,5 @@ steps:
       - labctl dns-cluster create
       - labctl dns check
 why: >-
-  With DNS the list of members stands in one place, for nodes and clients alike. But it must be whole
-  before anybody reads it: publish all records, wait until every node sees them, then start all nodes.
+  DNS keeps the member list in one place, for nodes and clients. It must be complete before any node
+  reads it: publish all records, wait until every node sees them, then start all nodes.

@@ -1,5 +1,5 @@
 title: The fourth at a table for three
-goal: You can tell founding a cluster from joining one.
+goal: You can tell bootstrapping a cluster from joining one.
 minutes: 8
 after: two-by-dns
 learn:
@@ -18,7 +18,7 @@ steps:
       - now: { members: 3, healthy: 3 }
         else: No cluster of three is healthy yet. Start turtle1, turtle2 and turtle3.
       - once: { ran: discovery show, said: 3 of 3 }
-        else: The cluster stands. See what the service knows, with `labctl discovery show`.
+        else: The cluster is up. See what the service knows, with `labctl discovery show`.
     hints:
       - Start the three with one command. Each waits until all three have registered.
     solve:
@@ -27,11 +27,11 @@ steps:
   - name: too-late
     predict:
       ask: turtle4 starts with the same URL. What becomes of it?
-      answers: [it is the fourth member, it founds a second cluster, it gives up]
-      right: it gives up
+      answers: [it is the fourth member, it bootstraps a second cluster, it exits with an error]
+      right: it exits with an error
       because: >-
-        The service only introduces the founders to each other. It is no member, and cannot add one.
-        Only the cluster itself can, by an entry in its log.
+        The service only introduces the initial members to each other. Only the cluster itself can add a
+        member, by committing a configuration change to its Raft log.
     check:
       - once: { ran: start, exit: not 0, said: full }
         else: turtle4 has not tried yet. Start it, and read the end of its log.
@@ -45,11 +45,11 @@ steps:
       answers: [three, four]
       right: three
       because: >-
-        Nobody tells the service what becomes of the cluster. Its list is a memory of the first day,
-        and after some replacements none of its addresses need be alive.
+        The service is not updated after the bootstrap. After a few replacements, every address on its
+        list may be out of date.
     check:
       - now: { members: 4, healthy: 4 }
-        else: turtle4 is no healthy member yet. `labctl replace turtle4` lets it join.
+        else: turtle4 is not a healthy member yet. `labctl replace turtle4` lets it join.
       - once: { ran: discovery show, members: 4 }
         else: The cluster has four members. Ask the service again, with `labctl discovery show`.
     hints:
@@ -59,6 +59,6 @@ steps:
       - labctl replace turtle4
       - labctl discovery show http://{url}
 why: >-
-  A cluster is founded once, by a list, by DNS or by a discovery URL. Everybody who comes later must
-  join: the running cluster adds the member first, and then it starts. Machines that come and go by
-  themselves need a tool for that, such as `labctl join`.
+  A cluster is bootstrapped once, from a static list, DNS or a discovery URL. Every later node must
+  join: the running cluster adds the member, and then the node starts. `labctl join` automates this, for
+  example in an autoscaling group.

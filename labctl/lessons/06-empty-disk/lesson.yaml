@@ -14,8 +14,8 @@ steps:
       answers: [it copies the data from the others, it is refused, it wipes the others]
       right: it is refused
       because: >-
-        Its disk held promises: whom it voted for, and which writes it had stored. Having forgotten
-        them, it could vote twice in one election, or help to elect a leader that lacks your data.
+        Raft requires a member to keep its term, vote and log on disk. Without them it could vote twice
+        in one election, or help to elect a leader that lacks your data.
     check:
       - once: { ran: start, said: already been bootstrapped }
         else: turtle3 has not tried to start as it is.
@@ -29,9 +29,9 @@ steps:
       answers: [prepare, add, replace, prune]
       right: replace
       because: >-
-        It removes the newcomer's former self, and nobody else. prune gets there too, but would
-        also remove every other member that seems dead. add removes nobody, so the old entry is in its way.
-        prepare finds no entry that is waiting for a newcomer.
+        It removes only the node's old member entry. prune also works, but would also remove every other
+        member that seems dead. add removes nothing, so the cluster stays full. prepare finds no entry
+        that was added in advance.
     check:
       - once: { ran: join --join-strategy prepare }
         else: You have not asked what prepare would do.
@@ -53,7 +53,7 @@ steps:
       ask: Will turtle3 have its old member ID afterwards?
       answers: ["yes", "no"]
       right: "no"
-      because: The old member is gone for ever, with all its promises. The new one has only the name in common with it.
+      because: The old member is removed permanently. Raft identifies members by ID, so the new one inherits no votes or log entries.
     check:
       - now: { node: turtle3, is: new }
         else: turtle3 is still listed under its old ID. Replace it.
@@ -66,5 +66,5 @@ steps:
       - labctl replace turtle3
       - labctl ctl member list
 why: >-
-  A member is its data folder, not its name or address. Keep that folder on a disk that outlives the
-  container or machine. When it is lost all the same, remove the old member first, and then add a new one.
+  A member's identity is in its data directory, not in its name or address. Keep that directory on a
+  persistent volume. If it is lost, remove the old member first, then add a new one.

@@ -15,12 +15,12 @@ start:
 steps:
   - name: newcomer
     predict:
-      ask: turtle6 hears nothing from turtle4 and turtle5. What does it do?
-      answers: [it removes both and joins, it removes one and joins, it removes nobody and gives up]
-      right: it removes nobody and gives up
+      ask: turtle6 cannot reach turtle4 and turtle5. What does it do?
+      answers: [it removes both and joins, it removes one and joins, it removes neither and exits]
+      right: it removes neither and exits
       because: >-
-        It asks the other members, and they are connected to both. A tool that trusts its own eyes
-        would throw out healthy members because of one bad firewall rule.
+        It asks the other members, and they are connected to both. A tool that relied only on its own
+        probes would remove healthy members because of one bad firewall rule.
     check:
       - once: { ran: start, exit: not 0, said: full, fault: partition }
         else: turtle6 has not tried to join behind its firewall. Start it.
@@ -36,11 +36,11 @@ steps:
       answers: [at once, when the firewall is gone]
       right: at once
       because: >-
-        They never lost their leader. Only you and turtle6 were locked out, and from there a locked
-        door looks just like an empty house.
+        They never lost their leader. Only you and turtle6 were blocked, and from there a network
+        partition looks the same as a crash.
     check:
       - once: { ran: status, fault: partition }
-        else: See what `labctl status` makes of the two while the firewall is there.
+        else: See what `labctl status` reports for the two while the firewall is there.
       - once: { write: ok, fault: partition }
         else: Write a key at turtle1 while the firewall is there.
       - now: { fault: none }
@@ -56,7 +56,7 @@ steps:
       - labctl fault heal --all
   - name: really-dead
     predict:
-      ask: turtle5 is really dead. In which order does turtle6 go about it?
+      ask: turtle5 is really dead. In which order does turtle6 change the membership?
       answers: [it adds itself and then removes turtle5, it removes turtle5 and then adds itself]
       right: it removes turtle5 and then adds itself
       because: >-
@@ -66,16 +66,16 @@ steps:
       - now: { node: turtle5, is: stopped }
         else: turtle5 still runs. Kill it.
       - now: { node: turtle6, is: voter }
-        else: turtle6 has no vote yet. Start it, and give it some seconds.
+        else: turtle6 is not a voter yet. Start it, and give it some seconds.
       - now: { members: 5, healthy: 5 }
         else: There are not five healthy members yet.
     hints:
-      - "`labctl kill turtle5`, then `labctl start turtle6`. If it gives up, turtle5 was not silent for long enough: start it again."
+      - "`labctl kill turtle5`, then `labctl start turtle6`. If it exits, turtle5 was not unreachable for long enough: start it again."
     solve:
       - labctl kill turtle5
       - labctl start turtle6
       - until: { node: turtle6, is: voter }
       - labctl logs turtle6 --tail 25
 why: >-
-  Silence does not tell a dead machine from a broken link. Since a removal is for ever, get a second
-  opinion from the other members, wait long enough, and count the quorum before each step.
+  Failure detection by timeout cannot tell a crash from a partition. Removal is permanent, so ask the
+  other members, wait long enough, and check the quorum before each step.

@@ -1,5 +1,5 @@
 title: A cluster that keeps its own size
-goal: You can let a cluster choose, replace and dismiss its members by itself.
+goal: You can let a cluster choose, replace and remove its members by itself.
 minutes: 12
 after: prune
 start:
@@ -23,17 +23,17 @@ steps:
       answers: [the volunteer that notices first, the leader, you]
       right: the leader
       because: >-
-        The leader nominates one by writing a key. That goes through the log like any write, so all
+        The leader nominates one by writing a key. That goes through the Raft log like any write, so all
         agree on it, and two hosts never take the same place.
     check:
       - once: { node: turtle3, is: stopped }
         else: turtle3 still runs. Kill it.
       - now: { node: turtle3, is: not member, voters: 3, healthy: 3 }
-        else: Nobody has taken the place of turtle3 yet. Give it ten seconds, and watch `labctl auto status`.
+        else: turtle3 has not been replaced yet. Give it ten seconds, and watch `labctl auto status`.
       - once: { ran: auto history }
-        else: The cluster has mended itself. Read how, with `labctl auto history`.
+        else: The cluster has repaired itself. Read how, with `labctl auto history`.
     hints:
-      - A host counts as gone after five seconds of silence. `labctl auto explain` says what the leader waits for.
+      - A host counts as gone after five seconds without contact. `labctl auto explain` says what the leader waits for.
     solve:
       - labctl kill turtle3
       - until: { node: turtle3, is: not member, voters: 3, healthy: 3 }
@@ -43,14 +43,14 @@ steps:
       ask: You ask for five members, and four hosts are alive. What does the leader do?
       answers: [it refuses, it takes four and waits for a fifth, it stays at three until there are five]
       right: it takes four and waits for a fifth
-      because: The size is a wish. The leader compares it with members and volunteers again and again, and takes one safe step at a time.
+      because: The size is desired state. The leader keeps comparing it with the actual membership, and makes one safe change at a time. This is called reconciliation.
     check:
       - once: { ran: auto size 5, exit: 0 }
         else: Ask for five members with `labctl auto size 5`.
       - now: { voters: 5, healthy: 5 }
         else: There are not five healthy voters. Is turtle3 running again? `labctl auto explain` says what the leader waits for.
     hints:
-      - "`labctl start turtle3` brings the fifth host back. It volunteers like any newcomer."
+      - "`labctl start turtle3` brings the fifth host back. It volunteers like any new host."
     solve:
       - labctl auto size 5
       - until: { voters: 4 }
@@ -58,15 +58,15 @@ steps:
       - labctl start turtle3
   - name: three
     predict:
-      ask: The cluster shrinks to three. What becomes of the two hosts that it lets go?
-      answers: [they end, they go on as clients and volunteers]
+      ask: The cluster shrinks to three. What becomes of the two hosts that it removes?
+      answers: [they exit, they go on as clients and volunteers]
       right: they go on as clients and volunteers
       because: They stop their server and wait for the next nomination. That is how a hundred hosts share a cluster of five.
     check:
       - now: { members: 3, healthy: 3 }
         else: The cluster is not back at three members. They leave one at a time, some seconds apart.
       - once: { read: greeting, answer: hello, members: 3 }
-        else: Read greeting, to see that it has outlived all these changes.
+        else: Read greeting, to see that it has survived all these changes.
     hints:
       - "`labctl auto size 3`, then `labctl auto status` until it says 3 of 3."
     solve:
@@ -74,6 +74,6 @@ steps:
       - until: { members: 3, healthy: 3 }
       - labctl ctl get greeting
 why: >-
-  Hosts offer, and the leader decides, by entries of the very log that they keep. Choose the size with
-  care: at a size of 1 the only member has all the data, and when it dies nobody is left to nominate
-  a successor.
+  Hosts volunteer and the leader nominates, both through the Raft log. Choose the size with care: at a
+  size of 1 the only member has all the data, and when it dies no leader is left to nominate a
+  successor.

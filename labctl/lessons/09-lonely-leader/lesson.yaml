@@ -1,17 +1,17 @@
 title: A leader that nobody hears
-goal: You can tell whether a leader may be believed, and what becomes of a write that it took alone.
+goal: You can explain what happens to reads and writes at a partitioned leader.
 minutes: 10
 after: quorum
 start: { nodes: 5, leader: turtle1, keys: { greeting: hello } }
 steps:
   - name: cut
     predict:
-      ask: turtle1 leads and is cut off. Can two turtles say at once that they lead?
+      ask: turtle1 leads and is isolated. Can two turtles claim leadership at the same time?
       answers: [never, for a moment, until it is healed]
       right: for a moment
       because: >-
         They lead in different terms, and only one of them reaches a majority. The other one notices
-        after a second or two that nobody answers, and steps down.
+        after a second or two that no quorum responds, and steps down. This is called CheckQuorum.
     check:
       - now: { fault: isolate turtle1 }
         else: turtle1 still reaches the others.
@@ -23,19 +23,19 @@ steps:
       - labctl fault add isolate turtle1
   - name: write
     predict:
-      ask: What does a client hear that writes at turtle1?
-      answers: [OK, a clear no, nothing until its time is up]
-      right: nothing until its time is up
+      ask: What does a client get when it writes at turtle1?
+      answers: [OK, a definite rejection, a timeout]
+      right: a timeout
       because: >-
-        turtle1 cannot get the write to a majority, and cannot know what will become of it. So a
-        timeout does not mean no. It means unknown, and the client must look before it repeats.
+        turtle1 cannot replicate the write to a quorum. A timeout does not mean that a write failed: its
+        outcome is indeterminate (unknown), so the client must check before it retries.
     check:
       - once: { write: not ok, at: turtle1, while: isolate turtle1 }
-        else: Nobody has tried to write at turtle1 since it was cut off. Do it with `labctl ctl`.
+        else: No write was attempted at turtle1 since it was isolated. Do it with `labctl ctl`.
       - once: { write: ok, key: greeting, value: again, at: not turtle1, while: isolate turtle1 }
         else: The majority can write. Set greeting to again there.
     hints:
-      - "`--endpoints {turtle1}` is the lonely one, `--endpoints {leader}` the new leader."
+      - "`--endpoints {turtle1}` is the isolated node, `--endpoints {leader}` the new leader."
     solve:
       - fails: labctl ctl --endpoints {turtle1} --command-timeout 2s put greeting lonely
       - labctl ctl --endpoints {leader} put greeting again
@@ -45,13 +45,13 @@ steps:
       answers: [hello, lonely, again]
       right: hello
       because: >-
-        It shows what it last knew to be committed. It never shows a write that no majority has
-        confirmed, and it has not heard of the newer one. This is a stale read.
+        It returns the last value that it knows to be committed. It never returns an uncommitted write,
+        and it has not received the newer one. This is a stale read.
     check:
       - once: { read: greeting, answer: hello, at: turtle1, serializable: true }
-        else: turtle1 still has an old answer for those who do not insist. Get it.
+        else: Run a serializable read of greeting at turtle1.
     hints:
-      - A plain get asks a majority. `--consistency=s` asks this turtle only.
+      - A plain get is linearizable and needs a quorum. `--consistency=s` reads only this turtle's copy.
     solve:
       - fails: labctl ctl --endpoints {turtle1} --command-timeout 7s get greeting
       - labctl ctl --endpoints {turtle1} get greeting --consistency=s
@@ -61,13 +61,13 @@ steps:
       answers: [hello, lonely, again]
       right: again
       because: >-
-        turtle1 hears of a higher term and follows. Whatever it had in its log alone is overwritten
-        by the new leader's entries. Nobody had been told that it was safe. But turtle1 keeps a
-        request for seven seconds. Had the cables come back that soon, it would have passed lonely on
-        to the new leader, long after the client gave up.
+        turtle1 sees a higher term and follows the new leader, whose entries overwrite its uncommitted
+        ones. Those were never acknowledged. But turtle1 holds a request for seven seconds. Had the
+        partition healed that soon, it would have forwarded lonely to the new leader, after the client
+        timed out.
     check:
       - now: { fault: none }
-        else: turtle1 is still cut off.
+        else: turtle1 is still isolated.
       - now: { healthy: 5, logs: equal }
         else: "{behind} has not caught up. Give it a moment."
       - once: { read: greeting, at: turtle1, answer: again, fault: none }
@@ -79,5 +79,5 @@ steps:
       - until: { healthy: 5, logs: equal }
       - labctl ctl --endpoints {turtle1} get greeting
 why: >-
-  Being called leader proves nothing. A leader proves itself by a round of heartbeats before it answers
-  a read, and by a majority of disks before it acknowledges a write.
+  A leader may have been replaced without knowing it. So in Raft it confirms its leadership with a round
+  of heartbeats before a read (ReadIndex), and replicates a write to a quorum before acknowledging it.

@@ -1,40 +1,41 @@
 title: The turtle that cannot hear
-goal: You can recognize a one-way fault, and say what pre-vote is for.
+goal: You can recognize a one-way partition, and say what pre-vote is for.
 minutes: 10
 after: lonely-leader
 start: { engine: etcd, nodes: 3, leader: turtle1 }
 steps:
   - name: deaf
     predict:
-      ask: turtle3 hears no leader any more. What does it do?
+      ask: turtle3 no longer receives heartbeats. What does it do?
       answers: [it waits, it calls one election, it calls one election after the other]
       right: it calls one election after the other
       because: >-
-        It takes the leader for dead and calls an election, in a new term. It hears no votes, so it
-        tries again, and its term climbs. The others ignore it as long as they hear their leader.
+        Its election timeout expires, so it becomes a candidate in a new term. It receives no votes and
+        retries, so its term keeps rising. The others ignore it while they receive the leader's
+        heartbeats.
     check:
       - now: { fault: isolate turtle3 --one-way in }
-        else: turtle3 can still hear.
+        else: turtle3 still receives messages.
       - once: { ran: logs, said: became candidate, node: turtle3, is: not healthy }
         else: Wait some seconds, then read what turtle3 is doing, with `labctl logs turtle3 --tail 10`.
     hints:
-      - Look for lines with "became candidate at term". `labctl status` does not show that term, since etcd tells the term of its last entry there.
+      - Look for lines with "became candidate at term". `labctl status` does not show that term, since etcd reports the term of its last entry there.
     solve:
       - labctl fault add isolate turtle3 --one-way in
       - until: { node: turtle3, is: not healthy }
       - labctl logs turtle3 --tail 10
   - name: repair
     predict:
-      ask: The cable is repaired. What happens to the leader, which has worked well all along?
-      answers: [nothing, it is deposed]
-      right: it is deposed
+      ask: The partition is healed. What happens to the leader, which has worked well all along?
+      answers: [nothing, it steps down]
+      right: it steps down
       because: >-
-        turtle3 answers the next heartbeat with its high term, and a leader that hears of a higher
-        term must step down. Nobody can write until the election is over. The same turtle may well
-        win it, but the repair has caused the outage.
+        turtle3 answers the next heartbeat with its high term, and a leader that sees a higher term must
+        step down. Writes stop until the election is over. The same turtle may well win it, but the
+        repair has caused the outage.
     check:
       - now: { fault: none }
-        else: turtle3 is still deaf.
+        else: turtle3 is still partitioned.
       - now: { healthy: 3, term: higher }
         else: There has been no election yet. Give it a few seconds.
     hints:
@@ -48,22 +49,22 @@ steps:
       answers: ["yes", "no"]
       right: "no"
       because: >-
-        turtle3 asks again and again whether it could win, and never hears a yes. So its term stays
-        as it was, and it comes back as a plain follower.
+        turtle3 keeps starting pre-votes, and never receives a grant. So its term stays as it was, and
+        it comes back as a plain follower.
     check:
       - once: { fault: isolate turtle3 --one-way in, node: turtle3, is: not healthy }
-        else: turtle3 has not been seen without a leader. Make it deaf, wait some seconds, and run `labctl status`.
+        else: turtle3 has not been seen without a leader. Inject the fault, wait some seconds, and run `labctl status`.
       - now: { fault: none, healthy: 3 }
         else: turtle3 is not back yet. Heal the fault.
       - now: { term: same }
-        else: There was an election, which this fault does not cause. Was a turtle killed, or the machine very busy? `labctl lesson next` goes on all the same.
+        else: There was an election, which this fault does not cause. Was a turtle killed, or the machine very busy? `labctl lesson next` continues anyway.
     hints:
-      - Leave it deaf until `labctl status` says "no leader" for turtle3.
+      - Keep the fault until `labctl status` says "no leader" for turtle3.
     solve:
       - labctl fault add isolate turtle3 --one-way in
       - until: { node: turtle3, is: not healthy }
       - labctl fault heal --all
 why: >-
   Links can fail in one direction only, and a member that comes back can do more harm than one that is
-  away. Pre-vote lets it ask before it disturbs. turtled always does that, and etcd does since 3.5; for
-  etcd 3.4, set `--pre-vote`.
+  away. Pre-vote keeps it from disrupting a healthy leader. turtled always uses pre-vote, and etcd does
+  since 3.5; for etcd 3.4, set `--pre-vote`.

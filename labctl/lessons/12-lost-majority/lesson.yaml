@@ -20,7 +20,7 @@ steps:
       ask: Can you remove the two lost members, so that turtle3 is a majority again?
       answers: ["yes", "no"]
       right: "no"
-      because: A change of members is a write, and needs the very quorum that is lost. Otherwise any cut-off minority could declare itself the cluster.
+      because: A membership change goes through the Raft log, so it needs the lost quorum. Otherwise any partitioned minority could declare itself the cluster.
     check:
       - once: { ran: ctl member remove, exit: not 0 }
         else: Try to remove one of the lost members.
@@ -31,15 +31,15 @@ steps:
   - name: force
     predict:
       ask: The keys before and last were both acknowledged. Will both be there?
-      answers: [surely, nobody can know beforehand]
-      right: nobody can know beforehand
+      answers: [certainly, there is no guarantee]
+      right: there is no guarantee
       because: >-
-        An acknowledged write is on a majority of disks, and this survivor need not be among them.
-        Here turtle3 was cut off when last was written. The key is gone, and nothing in the cluster
-        tells that it ever existed.
+        An acknowledged write is on a majority of disks, and this survivor need not be among them. Here
+        turtle3 was isolated when last was written. The key is gone, and nothing in the cluster shows
+        that it ever existed.
     check:
       - now: { voters: 1, healthy: 1 }
-        else: turtle3 is no cluster of its own yet. Stop it, and start it with `--force-new-cluster`.
+        else: turtle3 is not a single-member cluster yet. Stop it, and start it with `--force-new-cluster`.
       - once: { read: before, answer: safe, voters: 1 }
         else: Read the key before.
       - once: { read: last, exit: 0, voters: 1 }
@@ -63,6 +63,7 @@ steps:
       - labctl replace turtle1
       - labctl replace turtle2
 why: >-
-  `--force-new-cluster` overrules the majority, and with it every promise that rests on one. Use it
-  only when the others are lost for ever, on the survivor with the newest data, and once. Never let
-  the lost members come back with their old disks: you would have two clusters.
+  `--force-new-cluster` bypasses the quorum, and with it Raft's guarantee that committed writes are
+  durable. Use it only when the others are lost permanently, on the survivor with the newest data, and
+  once. Never let the lost members come back with their old disks: you would have two diverging
+  clusters, a split brain.

@@ -1,5 +1,5 @@
 title: The lock that protected nothing
-goal: You can use a lock so that it protects something.
+goal: You can protect writes with a lock and a fencing token.
 minutes: 15
 after: verdict
 learn:
@@ -12,9 +12,9 @@ steps:
       - once: { ran: ctl lease grant, exit: 0 }
         else: Ada has no lease yet.
       - later: { ran: ctl txn, said: SUCCESS, key: lock, value: ada }
-        else: Ada has not taken the lock. Put the ID of her lease in the place of the word behind `--lease=`.
+        else: Ada has not taken the lock. Put the ID of her lease after `--lease=`.
       - later: { read: lock, said: ModRevision }
-        else: Read the lock with `-w fields` while Ada holds it. If her lease has run out, begin with a new one.
+        else: Read the lock with `-w fields` while Ada holds it. If her lease has expired, begin with a new one.
     hints:
       - After `lease grant`, `labctl lesson` shows the commands with the ID of your lease filled in.
       - A transaction has three parts, each ended by an empty line. They are the condition, what to do if it holds, and what to do if not.
@@ -26,20 +26,20 @@ steps:
       - labctl ctl get balance
   - name: asleep
     predict:
-      ask: Ada wakes up after her lock has gone to Bob. What becomes of her write?
+      ask: Ada resumes after her lock has gone to Bob. What becomes of her write?
       answers: [it is refused, it waits for the lock, it succeeds]
       right: it succeeds
       because: >-
-        A lock is only a key, and a plain put does not look at it. The lock did all that it promised,
-        and Bob's 50 are gone. Looking at the lock just before the write would not help, since Ada
-        could fall asleep right between the two.
+        A lock is only a key, and a plain put does not look at it. The lock worked, yet Bob's 50 are
+        gone: a lost update. Checking the lock just before the write would not help, since Ada could
+        pause between the two.
     check:
       - once: { key: lock, value: bob }
-        else: Bob does not hold the lock. He gets it when Ada's lease has run out.
+        else: Bob does not hold the lock. He gets it when Ada's lease has expired.
       - later: { write: ok, key: balance, value: 150 }
         else: Bob has not written his 150.
       - later: { write: ok, key: balance, value: 70 }
-        else: Now let Ada wake up and write her 70.
+        else: Now let Ada resume and write her 70.
     hints:
       - Bob's transaction prints FAILURE while Ada's lock is there. `labctl ctl lease timetolive {lease}` says how long that lasts.
     solve:
@@ -54,8 +54,8 @@ steps:
       answers: [SUCCESS, FAILURE]
       right: FAILURE
       because: >-
-        The comparison and the write are one entry of the log, so nothing can come between them.
-        Ada learns that her lock is gone, takes it anew, and reads the balance again.
+        The comparison and the write are one Raft log entry, so they are atomic: nothing can come
+        between them. Ada learns that her lock is gone, acquires it again, and reads the balance again.
     check:
       - once: { key: balance, value: 150 }
         else: Put Bob's 150 back first.
@@ -69,6 +69,6 @@ steps:
         input: "mod(\"lock\") = \"{revision}\"\n\nput balance 70\n\n\n"
       - labctl ctl get balance
 why: >-
-  The holder of a lock can never be sure that it still holds it. So whoever takes the write must
-  check, by a number that only grows: a fencing token. `etcdctl lock` and the client libraries make
-  locks of leases and revisions just as you did, and need the same guard.
+  The holder of a lock can never be sure that it still holds it. So the system that accepts the write
+  must check a fencing token. `etcdctl lock` and the client libraries build locks from leases and
+  revisions just as you did, and need the same guard.
