@@ -1,5 +1,5 @@
-# Five nodes on the network etcdnet, as containers of docker or podman: node-a alone first, the others
-# by `labctl add`.
+# Five Docker or Podman containers on the network etcdnet. Start node-a first, then add the others
+# with `labctl add`.
 #   sudo packaging/container && sudo labctl/bin/labctl up --lab labs/etcdnet.yaml --nodes 1
 driver: docker
 token: etcd-cluster
