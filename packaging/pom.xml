@@ -15,11 +15,11 @@
   <name>Turtle Lab: packages and archives of turtled and labctl</name>
 
   <properties>
-    <!-- Raised when the same version is packaged anew. -->
+    <!-- Increment when repackaging the same version. -->
     <rpm.release>1</rpm.release>
     <rpm.folder>rpm</rpm.folder>
     <rpm.version>${project.version}</rpm.version>
-    <!-- The runtime inside is of the machine that builds. -->
+    <!-- The bundled runtime has the build host's architecture. -->
     <rpm.architecture>x86_64</rpm.architecture>
   </properties>
 
@@ -151,7 +151,7 @@
             </goals>
             <configuration>
               <packageName>labctl</packageName>
-              <summary>Raises, breaks, heals and explains a lab of nodes; speaks etcdctl</summary>
+              <summary>Lab clusters and fault injection for turtled and etcd</summary>
               <entries>
                 <entry>
                   <name>/usr/lib/labctl</name>
@@ -179,7 +179,7 @@
               <recommends>
                 <recommend><name>turtled</name></recommend>
               </recommends>
-              <!-- An earlier release owned that name, and takes it along when it goes. -->
+              <!-- An earlier release owned /usr/bin/etcdctl, so an upgrade deletes it. -->
               <afterTransaction>
                 <script>/usr/lib/labctl/bin/etcdctl-link make</script>
               </afterTransaction>
@@ -203,7 +203,7 @@
           <group>Applications/Databases</group>
           <targetDir>${project.build.directory}/${rpm.folder}</targetDir>
           <rulesets>
-            <!-- The plugin does not look at what the disk says of a file's rights. -->
+            <!-- The plugin ignores file permissions on disk. -->
             <ruleset>
               <id>programs</id>
               <rules>

@@ -1,4 +1,4 @@
 #!/bin/sh
-# Neither enabled nor started: no daemon runs before all machines of a lab are provisioned.
+# The service is neither enabled nor started: all machines of a lab must be provisioned first.
 /usr/lib/turtled/bin/account make
 if [ -d /run/systemd/system ]; then systemctl daemon-reload; fi

@@ -1,6 +1,6 @@
 #!/bin/sh
-# labctl: raises, breaks, heals and explains a lab of nodes. See "labctl help". Called as etcdctl it
-# speaks etcdctl's language.
+# labctl: creates lab clusters, injects faults and checks consistency. See "labctl help".
+# When invoked as etcdctl, it runs the etcdctl-compatible client.
 set -eu
 personality=${0##*/}
 home=$(readlink -f "$0")
@@ -10,7 +10,7 @@ name=labctl
 main=${TURTLE_REHEARSAL:-turtlelab.labctl.cli.Labctl}
 # shellcheck source=/dev/null
 . "$home/bin/compilers"
-# shellcheck disable=SC2086,SC2154 # words, from compilers
+# shellcheck disable=SC2086,SC2154 # sourced flags, split on purpose
 set -- $compilers "$main" "$@"
 # shellcheck source=/dev/null
 . "$home/bin/jvm"

@@ -58,7 +58,7 @@ class LauncherAotTest {
     @Test
     void waitingForTrainingYieldsTheCacheAndHappensOnlyOnce() {
         var first = launch("wait");
-        assertThat(first.err()).contains("rehearsing turtled");
+        assertThat(first.err()).contains("building the AOT cache of turtled");
         assertThat(first.out()).contains(USES_CACHE);
 
         var second = launch("wait");
