@@ -101,7 +101,8 @@ class LabActionExecutorTest {
 
     @Test
     void aGetThatFindsNothingSaysSo() throws InterruptedException {
-        assertThat(message(0, "", LabAction.Type.GET, "t1", "k")).isEqualTo("There is no such key.");
+        assertThat(message(0, "", LabAction.Type.GET, "t1", "k"))
+                .isEqualTo("There is no such key.");
         assertThat(message(0, "k\nv\n", LabAction.Type.GET, "t1", "k")).isEqualTo("k\nv");
     }
 
@@ -109,7 +110,8 @@ class LabActionExecutorTest {
     void anUnmetStepIsNotRepeatedBelowTheLesson() throws InterruptedException {
         var printed = "Your teacher says: Lunch\nfirst-cluster, step 1 of 4: alone. Not yet: …";
 
-        assertThat(message(7, printed, LabAction.Type.LESSON_CHECK)).isEqualTo("This step is not done yet.");
+        assertThat(message(7, printed, LabAction.Type.LESSON_CHECK))
+                .isEqualTo("This step is not done yet.");
         assertThat(message(7, printed, LabAction.Type.LESSON_NEXT)).endsWith("press Next again.");
         assertThat(message(2, "no lesson", LabAction.Type.LESSON_CHECK)).isEqualTo("no lesson");
     }
@@ -133,7 +135,8 @@ class LabActionExecutorTest {
     @Test
     void aNameThatIsNoNodeRunsNothing() throws InterruptedException {
         var outcome =
-                executor.perform(new LabAction(LabAction.Type.ISOLATE, List.of("all")), Optional.empty());
+                executor.perform(
+                        new LabAction(LabAction.Type.ISOLATE, List.of("all")), Optional.empty());
 
         assertThat(outcome.said()).isEqualTo("the lab has no node all");
         assertThat(ran).isEmpty();
