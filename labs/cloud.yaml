@@ -9,7 +9,7 @@ key: lab                     # name of the SSH key pair
 key-file: ~/.ssh/lab.pem     # its private key
 user: rocky
 subnet: subnet-00000000000000000
-groups: [sg-00000000000000000] # allow 22, 2379, 2380 from this host; 2379, 2380 between nodes
+groups: [sg-00000000000000000] # allow 22, 2379 and 2380 from here, and the last two between nodes
 public-address: true         # false if this host is in the instances' network
 zone: eu-central-1a          # optional, as are groups and disk
 #disk: 20                    # additional volume in GiB, which the image must mount

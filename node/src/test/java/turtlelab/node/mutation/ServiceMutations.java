@@ -29,7 +29,8 @@ final class ServiceMutations {
                             "var granted = CompletableFuture.completedFuture(true);",
                             MutationDetector.test(
                                     "stress.ManyRequestsTest#"
-                                        + "aRequestThatTimesOutWaitingGetsTheReasonAndIsNotApplied")),
+                                            + "aRequestThatTimesOutWaitingGetsTheReason"
+                                            + "AndIsNotApplied")),
                     new SourceMutation(
                             "a node without memory for its sockets limps on",
                             "listener/admission/OomReportingAllocator.java",
@@ -69,7 +70,8 @@ final class ServiceMutations {
                             "this.confirmedAt = time.nanos();",
                             MutationDetector.test(
                                     "lease.LessorTest#"
-                                        + "aNewLeaderAcknowledgesNoKeepaliveBeforeAQuorumConfirmsIt")),
+                                            + "aNewLeaderAcknowledgesNoKeepaliveBeforeA"
+                                            + "QuorumConfirmsIt")),
                     new SourceMutation(
                             "a watch that lacks one revision counts as up to date",
                             "watch/UnsyncedWatchers.java",

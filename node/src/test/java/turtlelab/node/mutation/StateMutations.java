@@ -44,7 +44,8 @@ final class StateMutations {
                             "handle.getChannel().read(into.duplicate());",
                             MutationDetector.test(
                                     "storage.InterruptedReadersTest#"
-                                        + "threadsThatAreInterruptedAllTheTimeReadWhileOthersReadAndCommit")),
+                                            + "threadsThatAreInterruptedAllThe"
+                                            + "TimeReadWhileOthersReadAndCommit")),
                     new SourceMutation(
                             "two threads change the state at once",
                             "consensus/engine/ApplyWorker.java",
