@@ -13,9 +13,7 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.state.mvcc.KeyRange;
 import turtlelab.node.state.mvcc.Operation;
 
-/**
- * Tests of the watch guarantees, without threads and sockets. A store's first put is revision 2.
- */
+/** The watch guarantees, without threads and sockets. A store's first put is revision 2. */
 class WatchDispatcherTest {
     private final WatchFixture fixture = new WatchFixture();
 
