@@ -13,6 +13,7 @@
 
   <!-- Tests of drivers and etcdctl mostly wait, so those that keep a core busy come before them. -->
   <modules>
+    <module>common/api</module>
     <module>common</module>
     <module>node</module>
     <module>labctl/checker</module>
@@ -48,6 +49,8 @@
     <google-java-format.version>1.28.0</google-java-format.version>
     <grpc.version>1.85.1</grpc.version>
     <h2.version>2.4.240</h2.version>
+    <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <httpcore.version>5.4.4</httpcore.version>
     <jackson.version>2.23.0</jackson.version>
     <javalin.version>7.3.0</javalin.version>
     <jetcd.version>0.8.7</jetcd.version>
@@ -56,6 +59,7 @@
     <junit.version>5.13.4</junit.version>
     <junit4.version>4.13.2</junit4.version>
     <netty.version>4.2.21.Final</netty.version>
+    <nimbus.version>10.10</nimbus.version>
     <nullaway.version>0.13.8</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.8.0</prometheus.version>
@@ -164,17 +168,25 @@
         <artifactId>javalin</artifactId>
         <version>${javalin.version}</version>
       </dependency>
-      <!-- etcd's messages and service classes; the Vert.x stubs beside them are not ours. -->
       <dependency>
-        <groupId>io.etcd</groupId>
-        <artifactId>jetcd-grpc</artifactId>
-        <version>${jetcd.version}</version>
-        <exclusions>
-          <exclusion>
-            <groupId>io.vertx</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
+        <groupId>org.turtlelab</groupId>
+        <artifactId>api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.core5</groupId>
+        <artifactId>httpcore5</artifactId>
+        <version>${httpcore.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>nimbus-jose-jwt</artifactId>
+        <version>${nimbus.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.hdrhistogram</groupId>
+        <artifactId>HdrHistogram</artifactId>
+        <version>${hdrhistogram.version}</version>
       </dependency>
       <!-- A real etcd client, in tests only. -->
       <dependency>
@@ -492,6 +504,11 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-antrun-plugin</artifactId>
           <version>3.1.0</version>
+        </plugin>
+        <plugin>
+          <groupId>io.github.ascopes</groupId>
+          <artifactId>protobuf-maven-plugin</artifactId>
+          <version>3.10.3</version>
         </plugin>
         <plugin>
           <groupId>de.dentrassi.maven</groupId>

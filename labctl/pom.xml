@@ -39,6 +39,14 @@
       <artifactId>common</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.turtlelab</groupId>
+      <artifactId>api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.hdrhistogram</groupId>
+      <artifactId>HdrHistogram</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dnsjava</groupId>
       <artifactId>dnsjava</artifactId>
     </dependency>
@@ -61,10 +69,6 @@
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-stub</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.etcd</groupId>
-      <artifactId>jetcd-grpc</artifactId>
     </dependency>
     <dependency>
       <groupId>com.google.protobuf</groupId>
@@ -116,11 +120,6 @@
     <resources>
       <resource>
         <directory>src/main/resources</directory>
-      </resource>
-      <!-- The flags that a lab's settings may name: turtled's own table of them. -->
-      <resource>
-        <directory>../node/src/main/resources/turtlelab/node/app/flags</directory>
-        <targetPath>turtlelab/labctl/setting</targetPath>
       </resource>
       <!-- For installed packages; a checkout reads the folder itself. -->
       <resource>

@@ -21,11 +21,11 @@
   <dependencies>
     <dependency>
       <groupId>org.turtlelab</groupId>
-      <artifactId>etcdctl</artifactId>
+      <artifactId>common</artifactId>
     </dependency>
     <dependency>
       <groupId>org.turtlelab</groupId>
-      <artifactId>common</artifactId>
+      <artifactId>api</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
@@ -42,10 +42,6 @@
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-stub</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.etcd</groupId>
-      <artifactId>jetcd-grpc</artifactId>
     </dependency>
     <dependency>
       <groupId>com.google.protobuf</groupId>

@@ -24,6 +24,10 @@
       <artifactId>common</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.turtlelab</groupId>
+      <artifactId>api</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>
@@ -38,10 +42,6 @@
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-stub</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.etcd</groupId>
-      <artifactId>jetcd-grpc</artifactId>
     </dependency>
     <dependency>
       <groupId>com.google.protobuf</groupId>

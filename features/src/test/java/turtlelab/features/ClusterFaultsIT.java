@@ -83,12 +83,7 @@ class ClusterFaultsIT {
     }
 
     private static boolean isHealthy(String url) {
-        try (var http = NodeClient.transport()) {
-            return new NodeClient(http, url, Duration.ofSeconds(2))
-                    .health()
-                    .toOptional()
-                    .isPresent();
-        }
+        return new NodeClient(url, Duration.ofSeconds(2)).health().toOptional().isPresent();
     }
 
     /** {@code -Dpairs.seed} and {@code -Dpairs.count} choose other pairs. */

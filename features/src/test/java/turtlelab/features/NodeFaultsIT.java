@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -22,7 +23,6 @@ import turtlelab.common.base.Json;
 import turtlelab.common.base.ThoroughMode;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.fixture.ScenarioTimeouts;
-import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.lab.Engine;
@@ -152,7 +152,7 @@ class NodeFaultsIT {
                 HttpRequest.newBuilder(URI.create(lab.endpoint(NODE) + "/v2/keys/k?value=v&ttl=1"))
                         .timeout(TIMEOUT)
                         .PUT(HttpRequest.BodyPublishers.noBody());
-        try (var http = NodeClient.transport()) {
+        try (var http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
             var answer =
                     Json.read(http.send(put.build(), HttpResponse.BodyHandlers.ofString()).body());
             return Optional.ofNullable(answer.at("/node/expiration").textValue())

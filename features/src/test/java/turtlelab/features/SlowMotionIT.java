@@ -37,7 +37,6 @@ import turtlelab.common.base.ThoroughMode;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.fixture.ScenarioTimeouts;
-import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.daemon.RelayControlClient;
 import turtlelab.labctl.fault.model.FaultSpec;
@@ -71,7 +70,8 @@ class SlowMotionIT {
     /** Timeouts long enough that a busy host causes no election. */
     private static final LabSettings SETTINGS = LabSettings.NONE.with("election-timeout", "3000");
 
-    private final HttpClient http = NodeClient.transport();
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Queue<LabEvent> seen = new ConcurrentLinkedQueue<>();
     private final List<Thread> sources = new ArrayList<>();
     private LiveLab lab;

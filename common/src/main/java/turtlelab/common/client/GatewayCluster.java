@@ -2,6 +2,7 @@ package turtlelab.common.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,40 +10,46 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
+import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 import turtlelab.common.base.IoErrors;
 import turtlelab.common.base.Json;
-import turtlelab.common.base.SimpleHttp;
+import turtlelab.common.http.SimpleHttp;
+import turtlelab.common.tls.TlsErrors;
 
 /**
  * A client for a cluster's v3 JSON gateway. Reads try each client URL in turn; a change fails over
  * only if it cannot have been applied. A learner does not serve clients and is skipped.
  */
 public final class GatewayCluster {
-    private final List<String> clientUrls;
-    private final Duration timeout;
-    private final ClientCredentials credentials;
+    private final ClientConfig config;
 
-    /**
-     * Creates a client without credentials.
-     *
-     * @param timeout for each request
-     */
-    public GatewayCluster(List<String> clientUrls, Duration timeout) {
-        this(clientUrls, timeout, ClientCredentials.NONE);
+    public GatewayCluster(ClientConfig config) {
+        this.config = config;
     }
 
-    /** Creates a client with certificates or a token. */
-    public GatewayCluster(
-            List<String> clientUrls, Duration timeout, ClientCredentials credentials) {
-        this.credentials = credentials;
-        this.clientUrls = List.copyOf(clientUrls);
-        this.timeout = timeout;
+    /** Creates a client without credentials. */
+    public GatewayCluster(List<String> clientUrls, Duration timeout) {
+        this(ClientConfig.of(clientUrls, timeout));
+    }
+
+    public ClientConfig config() {
+        return config;
     }
 
     public List<String> clientUrls() {
-        return clientUrls;
+        return config.endpoints();
+    }
+
+    /** Thrown when no URL responded; the cause is the last one's failure. */
+    public static final class UnreachableException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        UnreachableException(String message, @Nullable IOException last) {
+            super(message, last);
+        }
     }
 
     /** The result of a change: the affected member, and all members afterwards. */
@@ -102,11 +109,15 @@ public final class GatewayCluster {
     public Map<Long, Boolean> activePeers() {
         try {
             var reply =
-                    MemberHttp.send(
-                            SimpleHttp.Request.get(clientUrls.getFirst() + "/metrics"),
-                            timeout,
-                            credentials.tls());
-            return reply.status() == 200 ? ActivePeers.read(reply.body()) : Map.of();
+                    config.http()
+                            .send(SimpleHttp.Request.get(clientUrls().getFirst() + "/metrics"));
+            return MetricSample.parse(reply.body(), "etcd_network_active_peers").stream()
+                    .filter(it -> it.label("Remote").matches("[0-9a-f]{1,16}"))
+                    .collect(
+                            Collectors.toMap(
+                                    it -> Long.parseUnsignedLong(it.label("Remote"), 16),
+                                    it -> it.value() != 0,
+                                    Boolean::logicalOr));
         } catch (IOException _) {
             return Map.of();
         }
@@ -117,22 +128,20 @@ public final class GatewayCluster {
         return send(path, body, true);
     }
 
-    private JsonNode send(String path, Map<String, ?> body, boolean repeatable)
+    /** Calls a gateway path; a request that is not repeatable is applied at most once. */
+    public JsonNode send(String path, Map<String, ?> body, boolean repeatable)
             throws IOException, GatewayException {
         var failures = new ArrayList<String>();
         var learner = Optional.<GatewayException>empty();
         @Nullable IOException last = null;
-        for (var url : clientUrls) {
+        for (var url : clientUrls()) {
             try {
-                return read(
-                        MemberHttp.send(
-                                SimpleHttp.Request.postJson(url + path, Json.write(body))
-                                        .withToken(credentials.token())
-                                        .repeatable(repeatable),
-                                timeout,
-                                credentials.tls()));
+                return sendAsUser(
+                        url,
+                        SimpleHttp.Request.postJson(url + path, Json.write(body))
+                                .repeatable(repeatable));
             } catch (IOException e) {
-                failures.add(url + ": " + IoErrors.describe(e));
+                failures.add(url + ": " + TlsErrors.describe(e).orElse(IoErrors.describe(e)));
                 last = e;
                 if (!repeatable && mayHaveBeenDone(e)) {
                     break;
@@ -147,19 +156,56 @@ public final class GatewayCluster {
         if (learner.isPresent() && failures.isEmpty()) {
             throw learner.get();
         }
-        throw new IOException(String.join("; ", failures), last);
+        throw new UnreachableException(String.join("; ", failures), last);
+    }
+
+    private JsonNode sendAsUser(String url, SimpleHttp.Request request)
+            throws IOException, GatewayException {
+        var login = config.credentials().login();
+        try {
+            return read(config.http().send(request.withToken(login.map(Login::token).orElse(""))));
+        } catch (GatewayException e) {
+            if (login.isEmpty() || !Login.isTokenError(e.getMessage())) {
+                throw e;
+            }
+            return read(config.http().send(request.withToken(logIn(url, login.get()))));
+        }
+    }
+
+    /** Opens a streaming call at the first URL. A stream cannot be resent, so it logs in first. */
+    public InputStream stream(String path, Map<String, ?> body)
+            throws IOException, GatewayException {
+        var url = clientUrls().getFirst();
+        var login = config.credentials().login();
+        return config.http().stream(
+                SimpleHttp.Request.postJson(url + path, Json.write(body))
+                        .withToken(login.isPresent() ? logIn(url, login.get()) : ""));
+    }
+
+    private String logIn(String url, Login login) throws IOException, GatewayException {
+        var body = Json.write(Map.of("name", login.user(), "password", login.password()));
+        var request = SimpleHttp.Request.postJson(url + "/v3/auth/authenticate", body);
+        try {
+            login.setToken(read(config.http().send(request)).path("token").asText());
+        } catch (GatewayException e) {
+            if (!Login.AUTH_DISABLED.equals(e.getMessage())) {
+                throw e;
+            }
+            login.setToken("");
+        }
+        return login.token();
     }
 
     private static boolean mayHaveBeenDone(IOException failure) {
-        return !(failure instanceof ConnectException
-                || failure instanceof MemberHttp.TlsRequiredException);
+        return !(failure instanceof ConnectException || failure instanceof SSLHandshakeException);
     }
 
     private static JsonNode read(SimpleHttp.Reply reply) throws GatewayException {
         var response = Json.read(reply.body());
         if (reply.status() != 200) {
             var text = response.path("message").asText(response.path("error").asText(reply.body()));
-            throw new GatewayException(text.isBlank() ? "status " + reply.status() : text.strip());
+            throw new GatewayException(
+                    reply.status(), text.isBlank() ? "status " + reply.status() : text.strip());
         }
         return response;
     }

@@ -1,11 +1,29 @@
 package turtlelab.common.client;
 
+import java.util.stream.Stream;
+
 /** Thrown when the cluster's gateway returns an error; the message is the server's. */
 public final class GatewayException extends Exception {
     private static final long serialVersionUID = 1;
 
-    public GatewayException(String message) {
+    private final int status;
+
+    public GatewayException(int status, String message) {
         super(message);
+        this.status = status;
+    }
+
+    /** The HTTP status. */
+    public int status() {
+        return status;
+    }
+
+    /** Whether the cluster has authentication on and does not accept the client's credentials. */
+    public boolean isDenied() {
+        var text = String.valueOf(getMessage());
+        return Login.isTokenError(text)
+                || Stream.of("authentication failed", "permission denied", "CommonName")
+                        .anyMatch(text::contains);
     }
 
     /** Whether a learner rejected a request that only voters serve. */

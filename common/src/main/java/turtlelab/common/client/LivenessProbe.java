@@ -1,22 +1,22 @@
 package turtlelab.common.client;
 
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.IoErrors;
 import turtlelab.common.client.ProbedHealth.State;
+import turtlelab.common.tls.Tls;
 import turtlelab.common.tls.TlsErrors;
 
 /** A probe that checks members concurrently, each with a timeout. */
-public record LivenessProbe(Clock clock, Duration timeout, ClientCredentials credentials) {
-    /** Creates a probe without credentials. */
-    public LivenessProbe(Clock clock, Duration timeout) {
-        this(clock, timeout, ClientCredentials.NONE);
-    }
+public record LivenessProbe(Clock clock, ClientConfig config) {
 
     /** Probes these members; the results are in the same order. */
     public List<ProbedHealth> check(List<RemoteMember> members) throws InterruptedException {
@@ -47,34 +47,34 @@ public record LivenessProbe(Clock clock, Duration timeout, ClientCredentials cre
         if (problem.isEmpty()) {
             return new ProbedHealth(State.ALIVE, "answers and knows a leader", clock.since(begin));
         }
+        boolean conclusive = !member.peerUrls().isEmpty();
         var reasons = new ArrayList<String>();
         for (var url : member.peerUrls()) {
             try {
-                new PeerPortClient(credentials.route().apply(url), timeout, credentials.tls())
-                        .probe();
+                config.peerPort(url).probe();
                 return new ProbedHealth(
                         State.UNKNOWN, "listens for peers; " + problem, clock.since(begin));
             } catch (IOException e) {
+                conclusive &= isConclusive(url, e);
                 reasons.add(url + ": " + TlsErrors.describe(e).orElse(IoErrors.describe(e)));
             }
         }
         return new ProbedHealth(
-                isConclusive(reasons) ? State.DEAD : State.UNKNOWN,
+                conclusive ? State.DEAD : State.UNKNOWN,
                 String.join("; ", reasons),
                 clock.since(begin));
     }
 
     /** Name resolution, routing and TLS errors are inconclusive: the fault may be local. */
-    private static boolean isConclusive(List<String> reasons) {
-        return !reasons.isEmpty()
-                && reasons.stream()
-                        .noneMatch(
-                                reason ->
-                                        reason.contains("no such host")
-                                                || reason.contains(MemberHttp.NO_TLS)
-                                                || reason.matches(".*(tls|x509): .*")
-                                                || reason.contains("no route")
-                                                || reason.contains("not an HTTP address"));
+    private boolean isConclusive(String url, IOException failure) {
+        if (Tls.isHttps(
+                url)) { // a rejected certificate may show as nothing but a closed connection
+            return !config.credentials().peerTls().equals(Tls.NONE)
+                    && (failure instanceof ConnectException
+                            || failure instanceof SocketTimeoutException);
+        }
+        return Stream.of("no such host", "no route", "is unreachable", "not an HTTP address")
+                .noneMatch(IoErrors.describe(failure)::contains);
     }
 
     /** The reason why it reports no leader; empty if it reports one. */
@@ -83,8 +83,7 @@ public record LivenessProbe(Clock clock, Duration timeout, ClientCredentials cre
             return "has published no client URL";
         }
         try {
-            var urls = member.clientUrls().stream().map(credentials.route()).toList();
-            var status = new GatewayCluster(urls, timeout, credentials).status();
+            var status = new GatewayCluster(config.at(member.clientUrls())).status();
             return status.leader() == 0 ? "answers, knows no leader" : "";
         } catch (IOException e) {
             return "does not answer clients (" + IoErrors.describe(e) + ")";

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.StreamSupport;
 import turtlelab.common.base.Json;
-import turtlelab.common.base.SimpleHttp;
+import turtlelab.common.http.SimpleHttp;
 import turtlelab.common.tls.Tls;
 
 /** A client for the HTTP endpoints of a member's peer port: liveness and the member list. */
@@ -28,7 +28,7 @@ public record PeerPortClient(String url, Duration timeout, Tls tls) {
 
     /** This member's view of the membership; throws if the request fails. */
     public List<RemoteMember> fetchMembers() throws IOException {
-        var reply = MemberHttp.send(SimpleHttp.Request.get(url + "/members"), timeout, tls);
+        var reply = SimpleHttp.send(SimpleHttp.Request.get(url + "/members"), timeout, tls);
         if (reply.status() != 200) {
             throw new IOException("status " + reply.status());
         }
@@ -46,7 +46,7 @@ public record PeerPortClient(String url, Duration timeout, Tls tls) {
 
     /** The cluster ID, which is available before there is a leader. */
     public String clusterId() throws IOException {
-        var reply = MemberHttp.send(SimpleHttp.Request.get(url + "/members"), timeout, tls);
+        var reply = SimpleHttp.send(SimpleHttp.Request.get(url + "/members"), timeout, tls);
         if (reply.clusterId().isEmpty()) {
             throw new IOException("status " + reply.status() + " and no cluster ID");
         }
@@ -55,7 +55,7 @@ public record PeerPortClient(String url, Duration timeout, Tls tls) {
 
     /** Throws if the peer port does not respond successfully. */
     public void probe() throws IOException {
-        var reply = MemberHttp.send(SimpleHttp.Request.get(url + "/raft/probing"), timeout, tls);
+        var reply = SimpleHttp.send(SimpleHttp.Request.get(url + "/raft/probing"), timeout, tls);
         if (reply.status() != 200) {
             throw new IOException("status " + reply.status());
         }

@@ -9,9 +9,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Optional;
 import turtlelab.common.base.Json;
-import turtlelab.common.base.SimpleHttp;
-import turtlelab.common.base.SimpleHttp.Reply;
-import turtlelab.common.base.SimpleHttp.Request;
+import turtlelab.common.http.SimpleHttp;
+import turtlelab.common.http.SimpleHttp.Reply;
+import turtlelab.common.http.SimpleHttp.Request;
 
 /** A discovery registry at a discovery service, or in the v2 keys of any etcd. */
 public final class V2DiscoveryRegistry implements DiscoveryRegistry {

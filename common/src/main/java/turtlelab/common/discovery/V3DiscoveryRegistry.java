@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import turtlelab.common.client.ClientConfig;
+import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.GatewayException;
 import turtlelab.common.client.RemoteKeySpace;
@@ -23,8 +25,11 @@ public final class V3DiscoveryRegistry implements DiscoveryRegistry {
     private final String root;
 
     /** Opens a token's registry in the cluster with these client URLs. */
-    public V3DiscoveryRegistry(List<String> endpoints, String token) {
-        this.keys = new RemoteKeySpace(new GatewayCluster(endpoints, TIMEOUT));
+    public V3DiscoveryRegistry(
+            List<String> endpoints, String token, ClientCredentials credentials) {
+        this.keys =
+                new RemoteKeySpace(
+                        new GatewayCluster(ClientConfig.of(endpoints, TIMEOUT).with(credentials)));
         this.root = ROOT + token + "/";
     }
 

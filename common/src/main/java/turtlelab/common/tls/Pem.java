@@ -2,6 +2,7 @@ package turtlelab.common.tls;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -26,8 +27,9 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.bouncycastle.util.encoders.DecoderException;
+import org.bouncycastle.util.io.pem.PemReader;
 import turtlelab.common.text.AtomicFile;
 
 /**
@@ -180,12 +182,22 @@ public final class Pem {
                 "tls: " + file + " is damaged or of another kind: replace it", cause);
     }
 
+    /** Editors add byte order marks and indentation, so each delimiter first gets its own line. */
     private static List<byte[]> blocks(String text, String label) {
-        return Pattern.compile("-----BEGIN " + label + "-----([^-]*)-----END ")
-                .matcher(text)
-                .results()
-                .map(it -> Base64.getMimeDecoder().decode(it.group(1)))
-                .toList();
+        var blocks = new ArrayList<byte[]>();
+        try (var reader =
+                new PemReader(
+                        new StringReader(
+                                text.replaceAll("-----(BEGIN|END) [^-]+-----", "\n$0\n")))) {
+            for (var it = reader.readPemObject(); it != null; it = reader.readPemObject()) {
+                if (it.getType().matches(label)) {
+                    blocks.add(it.getContent());
+                }
+            }
+        } catch (IOException | DecoderException e) {
+            throw new IllegalArgumentException("malformed PEM", e);
+        }
+        return blocks;
     }
 
     static String block(String label, byte[] der) {

@@ -1,15 +1,9 @@
 package turtlelab.common.tls;
 
-import java.io.IOException;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
-import java.net.URI;
 import java.security.GeneralSecurityException;
 import java.util.Optional;
-import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +18,6 @@ public final class Tls {
     private final Optional<CertifiedKey> identity;
     private final CaTrustManager trustManager;
     private @Nullable SSLContext context;
-    private @Nullable SSLSocketFactory sockets;
 
     public Tls(Optional<CertifiedKey> identity, CaTrustManager trustManager) {
         this.identity = identity;
@@ -54,26 +47,5 @@ public final class Tls {
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this JDK does not support TLS", e);
         }
-    }
-
-    /** Creates an unconnected connection without a proxy; plain for {@code http}. */
-    public HttpURLConnection open(URI url) throws IOException {
-        if (isHttps(url.toString())) {
-            // Equivalent to Java's default, which would load all system CAs eagerly.
-            HttpsURLConnection.setDefaultSSLSocketFactory(NONE.sockets());
-        }
-        var connection = (HttpURLConnection) url.toURL().openConnection(Proxy.NO_PROXY);
-        if (connection instanceof HttpsURLConnection secure) {
-            secure.setSSLSocketFactory(sockets());
-        }
-        return connection;
-    }
-
-    /** Always the same factory, or the JDK would not reuse connections. */
-    private synchronized SSLSocketFactory sockets() {
-        if (sockets == null) {
-            sockets = context().getSocketFactory();
-        }
-        return sockets;
     }
 }

@@ -8,7 +8,7 @@ public final class TlsFileException extends RuntimeException {
         super(message);
     }
 
-    TlsFileException(String message, Exception cause) {
+    public TlsFileException(String message, Exception cause) {
         super(message, cause);
     }
 }

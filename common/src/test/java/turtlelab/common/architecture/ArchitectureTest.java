@@ -11,7 +11,7 @@ class ArchitectureTest implements LayeringRules {
                     List.of("membership"),
                     List.of("discovery"),
                     List.of("client"),
-                    List.of("quorum", "labcontrol", "labclock", "yaml"),
+                    List.of("http", "flags", "quorum", "labcontrol", "labclock", "yaml"),
                     List.of("base"),
                     List.of("tls"),
                     List.of("text"));

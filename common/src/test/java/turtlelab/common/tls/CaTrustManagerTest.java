@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
+import turtlelab.common.http.SimpleHttp;
 
 /** Tests of which server certificates a client accepts. */
 @ParameterizedClass
@@ -98,9 +99,11 @@ class CaTrustManagerTest {
     }
 
     private static int bySocket(URI url, Tls tls) throws IOException {
-        var connection = tls.open(url);
-        connection.setReadTimeout(TIMEOUT_MILLIS);
-        return connection.getResponseCode();
+        return SimpleHttp.send(
+                        SimpleHttp.Request.get(url.toString()),
+                        Duration.ofMillis(TIMEOUT_MILLIS),
+                        tls)
+                .status();
     }
 
     private static int byEngine(URI url, Tls tls) throws Exception {

@@ -1,16 +1,6 @@
 package turtlelab.etcdctl;
 
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.KeyValue;
-import io.etcd.jetcd.api.MaintenanceGrpc;
-import io.etcd.jetcd.api.PutRequest;
-import io.etcd.jetcd.api.PutResponse;
-import io.etcd.jetcd.api.RangeRequest;
-import io.etcd.jetcd.api.RangeResponse;
-import io.etcd.jetcd.api.ResponseHeader;
-import io.etcd.jetcd.api.StatusRequest;
-import io.etcd.jetcd.api.StatusResponse;
 import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
@@ -21,6 +11,16 @@ import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import turtlelab.api.KVGrpc;
+import turtlelab.api.KeyValue;
+import turtlelab.api.MaintenanceGrpc;
+import turtlelab.api.PutRequest;
+import turtlelab.api.PutResponse;
+import turtlelab.api.RangeRequest;
+import turtlelab.api.RangeResponse;
+import turtlelab.api.ResponseHeader;
+import turtlelab.api.StatusRequest;
+import turtlelab.api.StatusResponse;
 
 /** A fake gRPC member with one key, {@code one = uno}, unless it is set to fail. */
 final class FakeV3Member implements AutoCloseable {

@@ -8,8 +8,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import turtlelab.classroom.web.PageServer;
-import turtlelab.common.base.SimpleHttp;
+import turtlelab.common.client.ClientConfig;
+import turtlelab.common.client.ClientCredentials;
+import turtlelab.common.http.SimpleHttp;
 import turtlelab.common.tls.Tls;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.labctl.cli.Labctl;
@@ -81,12 +84,13 @@ public final class LabctlAotTraining {
 
     /** Sends the requests that `up` and `status` send to a node. */
     private static void probe(String url, Tls tls) throws IOException {
-        try (var http = NodeClient.transport(tls)) {
-            var node = new NodeClient(http, url, TIMEOUT);
-            for (var response : List.of(node.health(), node.status(), node.members())) {
-                if (response instanceof NodeResult.Failure<?>(var why)) {
-                    throw new IOException(why);
-                }
+        var node =
+                new NodeClient(
+                        ClientConfig.of(List.of(url), TIMEOUT)
+                                .with(ClientCredentials.of(tls, Optional.empty())));
+        for (var response : List.of(node.health(), node.status(), node.members())) {
+            if (response instanceof NodeResult.Failure<?>(var why)) {
+                throw new IOException(why);
             }
         }
     }

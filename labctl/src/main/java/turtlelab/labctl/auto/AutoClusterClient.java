@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import turtlelab.common.base.Clock;
+import turtlelab.common.client.ClientConfig;
+import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.GatewayException;
 import turtlelab.common.client.LivenessProbe;
@@ -25,8 +27,8 @@ public final class AutoClusterClient {
     private final RemoteKeySpace keys;
 
     /** Connects through these client URLs. */
-    public AutoClusterClient(List<String> clientUrls) {
-        cluster = new GatewayCluster(clientUrls, TIMEOUT);
+    public AutoClusterClient(List<String> clientUrls, ClientCredentials credentials) {
+        cluster = new GatewayCluster(ClientConfig.of(clientUrls, TIMEOUT).with(credentials));
         keys = new RemoteKeySpace(cluster);
     }
 
@@ -59,7 +61,8 @@ public final class AutoClusterClient {
                 () -> {
                     var stored = stored();
                     var status =
-                            MembershipStatus.of(cluster, new LivenessProbe(Clock.SYSTEM, TIMEOUT));
+                            MembershipStatus.of(
+                                    cluster, new LivenessProbe(Clock.SYSTEM, cluster.config()));
                     var decision =
                             stored.stream()
                                     .filter(it -> it.key().equals(AutoKeys.NOW))
@@ -142,7 +145,10 @@ public final class AutoClusterClient {
         } catch (IOException | GatewayException e) {
             throw new LabException(
                     LabException.Kind.UNAVAILABLE,
-                    "the cluster does not respond: %s; name a running member with --endpoints"
+                    (e instanceof GatewayException error && error.isDenied()
+                                    ? "%s; set ETCDCTL_USER=root:PASSWORD"
+                                    : "the cluster does not respond: %s; name a running member with"
+                                            + " --endpoints")
                             .formatted(e.getMessage()),
                     e);
         }

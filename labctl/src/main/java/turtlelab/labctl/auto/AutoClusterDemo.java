@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import turtlelab.common.base.Clock;
+import turtlelab.common.client.ClientCredentials;
 import turtlelab.drivers.exec.CommandFailedException;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.LocalShell;
@@ -118,7 +119,7 @@ public final class AutoClusterDemo implements AutoCloseable {
         for (int number = 1; number <= processes.size(); number++) {
             urls.add(clientUrl(number));
         }
-        return new AutoClusterClient(urls);
+        return new AutoClusterClient(urls, ClientCredentials.NONE);
     }
 
     private List<String> flags(int number, int size) {

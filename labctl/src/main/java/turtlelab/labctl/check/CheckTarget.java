@@ -13,9 +13,10 @@ import turtlelab.checker.client.Anomaly;
 import turtlelab.checker.client.CheckClient;
 import turtlelab.checker.client.GrpcCheckClient;
 import turtlelab.common.base.UrlAuthority;
+import turtlelab.common.client.ClientConfig;
+import turtlelab.common.client.ClientCredentials;
+import turtlelab.common.client.Login;
 import turtlelab.common.tls.Tls;
-import turtlelab.etcdctl.client.CtlCredentials;
-import turtlelab.etcdctl.client.LoginInterceptor;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.fault.model.InvalidFaultException;
 import turtlelab.labctl.lab.Engine;
@@ -99,21 +100,19 @@ public record CheckTarget(
 
     /** Creates clients for this key prefix; an anomaly is injected into the first. */
     public List<CheckClient> connect(String prefix, Optional<Anomaly> anomaly, String login) {
-        var user = login.split(":", 2);
-        var credentials =
-                new CtlCredentials(
-                        tls,
-                        false,
-                        user.length < 2
-                                ? Optional.empty()
-                                : Optional.of(new LoginInterceptor(user[0], user[1])));
+        var credentials = ClientCredentials.of(tls, Login.parse(login));
         var timeout =
                 lab.map(it -> it.driver().requestTimeout().dividedBy(2))
                         .orElse(Duration.ofSeconds(1));
         var members = new ArrayList<CheckClient>();
         urls.forEach(
                 (name, url) ->
-                        members.add(new GrpcCheckClient(name, url, credentials, prefix, timeout)));
+                        members.add(
+                                new GrpcCheckClient(
+                                        name,
+                                        ClientConfig.of(List.of(url.toString()), timeout)
+                                                .with(credentials),
+                                        prefix)));
         anomaly.ifPresent(it -> members.set(0, it.injectInto(members.getFirst())));
         return members;
     }

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import turtlelab.common.base.Spelling;
 
 /** A source of suggestions for mistyped commands, and for command names from other tools. */
 final class CommandSuggestions {
@@ -44,28 +45,12 @@ final class CommandSuggestions {
 
     /** The same letters in another order, or one letter too many, too few or wrong. */
     private static boolean isTypoOf(String word, String command) {
-        return sorted(word).equals(sorted(command)) || isOneLetterApart(word, command);
+        return sorted(word).equals(sorted(command)) || Spelling.distance(word, command) <= 1;
     }
 
     private static String sorted(String word) {
         var letters = word.toCharArray();
         Arrays.sort(letters);
         return new String(letters);
-    }
-
-    private static boolean isOneLetterApart(String a, String b) {
-        int same = 0;
-        while (same < Math.min(a.length(), b.length()) && a.charAt(same) == b.charAt(same)) {
-            same++;
-        }
-        var restOfA = a.substring(same);
-        var restOfB = b.substring(same);
-        return withoutFirst(restOfA).equals(restOfB)
-                || withoutFirst(restOfB).equals(restOfA)
-                || withoutFirst(restOfA).equals(withoutFirst(restOfB));
-    }
-
-    private static String withoutFirst(String text) {
-        return text.isEmpty() ? text : text.substring(1);
     }
 }

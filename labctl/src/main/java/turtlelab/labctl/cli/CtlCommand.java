@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.common.tls.TlsFiles;
 import turtlelab.etcdctl.context.CtlContext;
@@ -104,12 +103,7 @@ final class CtlCommand {
         }
         return adjusted.with(files.orElse(TlsFiles.NONE))
                 .routedBy(url -> target.get().map(lab -> lab.route(url)).orElse(url))
-                .guardedBy(
-                        new QuorumAddGuard(
-                                () ->
-                                        target.get()
-                                                .map(LiveLab::credentials)
-                                                .orElse(ClientCredentials.NONE)));
+                .guardedBy(new QuorumAddGuard(() -> target.get().map(LiveLab::clientConfig)));
     }
 
     private static boolean isTarget(LiveLab lab, CtlContext ctlContext, List<String> args) {

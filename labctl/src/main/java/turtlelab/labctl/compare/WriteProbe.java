@@ -1,6 +1,5 @@
 package turtlelab.labctl.compare;
 
-import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +26,7 @@ final class WriteProbe implements AutoCloseable {
     private final Clock time;
     private final long begin;
     private final List<KeyValueClient> nodes;
-    private final HttpClient http = NodeClient.transport();
+
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final List<WriteTimeline.Mark> marks = new ArrayList<>();
     private final Future<List<Boolean>> written;
@@ -38,7 +37,7 @@ final class WriteProbe implements AutoCloseable {
         this.begin = time.nanos();
         this.nodes =
                 nodes.stream()
-                        .map(it -> new NodeClient(http, lab.endpoint(it), WRITE_TIMEOUT))
+                        .map(it -> new NodeClient(lab.endpoint(it), WRITE_TIMEOUT))
                         .map(KeyValueClient::new)
                         .toList();
         this.written = threads.submit(this::write);
@@ -98,6 +97,5 @@ final class WriteProbe implements AutoCloseable {
     public void close() {
         ended = true;
         threads.shutdownNow();
-        http.shutdownNow();
     }
 }

@@ -2,14 +2,15 @@ package turtlelab.labctl.discovery;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import io.javalin.Javalin;
+import io.javalin.http.Context;
+import io.javalin.http.Handler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import turtlelab.classroom.web.WebListener;
 import turtlelab.common.base.Clock;
 import turtlelab.drivers.exec.LabException;
 
@@ -18,15 +19,16 @@ import turtlelab.drivers.exec.LabException;
  * react. Each request runs on its own virtual thread.
  */
 public final class DiscoveryServer implements AutoCloseable {
-    private static final int BACKLOG = 256;
 
-    private final HttpServer server;
-    private final ExecutorService threads;
+    /** Longer than a long poll. */
+    private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
+
+    private final Javalin server;
+
     private final String url;
 
-    private DiscoveryServer(HttpServer server, ExecutorService threads, String url) {
+    private DiscoveryServer(Javalin server, String url) {
         this.server = server;
-        this.threads = threads;
         this.url = url;
     }
 
@@ -51,33 +53,37 @@ public final class DiscoveryServer implements AutoCloseable {
             DiscoveryTokenStore tokens,
             Faults faults,
             Clock time) {
-        HttpServer server;
+        WebListener listener;
         try {
-            server = HttpServer.create(address, BACKLOG);
+            listener = WebListener.open(address);
         } catch (IOException e) {
             throw new LabException(
                     LabException.Kind.UNAVAILABLE,
                     "cannot listen on %s:%d (%s): choose another address with --listen"
-                            .formatted(address.getHostString(), address.getPort(), e.getMessage()),
+                            .formatted(
+                                    address.getHostString(),
+                                    address.getPort(),
+                                    Objects.requireNonNullElse(e.getCause(), e).getMessage()),
                     e);
         }
-        var bound = server.getAddress();
+
         var host = address.getHostString();
         var url =
                 advertised.isEmpty()
                         ? "http://%s:%d"
                                 .formatted(
                                         host.contains(":") ? "[" + host + "]" : host,
-                                        bound.getPort())
+                                        listener.port())
                         : advertised.replaceAll("/+$", "");
-        var threads = Executors.newVirtualThreadPerTaskExecutor();
-        server.setExecutor(threads);
         var routes = new DiscoveryServiceRoutes(tokens, url);
         var number = new AtomicLong();
-        server.createContext(
-                "/", exchange -> serve(exchange, routes, faults, number.incrementAndGet(), time));
-        server.start();
-        return new DiscoveryServer(server, threads, url);
+        Handler handler =
+                exchange -> {
+                    serve(exchange, routes, faults, number.incrementAndGet(), time);
+                    exchange.skipRemainingHandlers();
+                };
+        var server = listener.javalin(IDLE_TIMEOUT, config -> config.routes.before(handler));
+        return new DiscoveryServer(server.start(), url);
     }
 
     /** The base URL of tokens. */
@@ -86,13 +92,9 @@ public final class DiscoveryServer implements AutoCloseable {
     }
 
     private static void serve(
-            HttpExchange exchange,
-            DiscoveryServiceRoutes routes,
-            Faults faults,
-            long number,
-            Clock time)
+            Context exchange, DiscoveryServiceRoutes routes, Faults faults, long number, Clock time)
             throws IOException {
-        try (exchange) {
+        try {
             if (faults.delay().isPositive()) {
                 time.pause(faults.delay());
             }
@@ -100,29 +102,17 @@ public final class DiscoveryServer implements AutoCloseable {
                     faults.failEvery() > 0 && number % faults.failEvery() == 0
                             ? DiscoveryServiceRoutes.Response.text(500, "injected failure\n")
                             : routes.handle(exchange);
-            send(exchange, answer);
+            exchange.status(answer.status())
+                    .contentType(answer.type())
+                    .header("X-Etcd-Index", String.valueOf(answer.index()))
+                    .result(answer.body().getBytes(UTF_8));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt(); // The server is shutting down; drop the connection.
         }
     }
 
-    private static void send(HttpExchange exchange, DiscoveryServiceRoutes.Response answer)
-            throws IOException {
-        var headers = exchange.getResponseHeaders();
-        headers.set("Content-Type", answer.type());
-        headers.set("X-Etcd-Index", String.valueOf(answer.index()));
-        var body = answer.body().getBytes(UTF_8);
-        boolean isHead = exchange.getRequestMethod().equals("HEAD");
-        exchange.sendResponseHeaders(
-                answer.status(), isHead || body.length == 0 ? -1 : body.length);
-        if (!isHead && body.length > 0) {
-            exchange.getResponseBody().write(body);
-        }
-    }
-
     @Override
     public void close() {
-        server.stop(0);
-        threads.shutdownNow();
+        server.stop();
     }
 }

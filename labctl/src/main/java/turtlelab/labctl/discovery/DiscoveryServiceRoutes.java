@@ -2,7 +2,7 @@ package turtlelab.labctl.discovery;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.sun.net.httpserver.HttpExchange;
+import io.javalin.http.Context;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.time.Duration;
@@ -39,10 +39,10 @@ final class DiscoveryServiceRoutes {
         }
     }
 
-    Response handle(HttpExchange exchange) throws IOException, InterruptedException {
-        var method = exchange.getRequestMethod().replace("HEAD", "GET");
-        var path = exchange.getRequestURI().getPath();
-        var query = Optional.ofNullable(exchange.getRequestURI().getRawQuery()).orElse("");
+    Response handle(Context exchange) throws IOException, InterruptedException {
+        var method = exchange.req().getMethod().replace("HEAD", "GET");
+        var path = exchange.path();
+        var query = Optional.ofNullable(exchange.queryString()).orElse("");
         var parameters = form(query);
         return switch (path) {
             case "/" ->
@@ -96,7 +96,7 @@ final class DiscoveryServiceRoutes {
                 .orElseGet(() -> Response.text(400, "Unable to generate token\n"));
     }
 
-    private Response keys(KeyRequest key, Map<String, String> parameters, HttpExchange exchange)
+    private Response keys(KeyRequest key, Map<String, String> parameters, Context exchange)
             throws IOException, InterruptedException {
         var id = key.id();
         boolean isSize = "_config/size".equals(id);
@@ -146,9 +146,9 @@ final class DiscoveryServiceRoutes {
     }
 
     private Response put(
-            KeyRequest key, String id, Map<String, String> parameters, HttpExchange exchange)
+            KeyRequest key, String id, Map<String, String> parameters, Context exchange)
             throws IOException {
-        var body = exchange.getRequestBody().readNBytes(MAX_BODY_BYTES + 1);
+        var body = exchange.req().getInputStream().readNBytes(MAX_BODY_BYTES + 1);
         if (body.length > MAX_BODY_BYTES) {
             return Response.text(413, "an entry is at most 64 KiB\n");
         }

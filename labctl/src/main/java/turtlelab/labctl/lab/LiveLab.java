@@ -1,6 +1,5 @@
 package turtlelab.labctl.lab;
 
-import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,7 +11,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import turtlelab.common.base.Clock;
+import turtlelab.common.client.ClientConfig;
 import turtlelab.common.client.ClientCredentials;
+import turtlelab.common.client.Login;
 import turtlelab.common.tls.Tls;
 import turtlelab.drivers.Drivers;
 import turtlelab.drivers.api.Driver;
@@ -44,8 +45,9 @@ public final class LiveLab {
     private final ProgramLocator programLocator;
     private final Clock time;
     private final LabCa labCa;
-    private final String login;
-    private final Map<Tls, HttpClient> transports = new ConcurrentHashMap<>();
+    private final HostContext host;
+    private final Optional<Login> login;
+
     private final Map<NodeSpec, LogOffset> launches = new ConcurrentHashMap<>();
     private final Shell shell = new LocalShell(Duration.ofSeconds(10));
     private volatile Lab lab;
@@ -56,7 +58,8 @@ public final class LiveLab {
         this.folder = folder;
         this.driver = driver;
         this.labCa = new LabCa(folder.certificates());
-        this.login = host.login();
+        this.host = host;
+        this.login = Login.parse(host.login());
         this.faultDaemon = new FaultDaemonProcess(folder);
         this.programLocator = host.programLocator();
         this.time = host.time();
@@ -178,20 +181,28 @@ public final class LiveLab {
         return lab.tls() && labCa.exists() ? labCa.tls(subject) : Tls.NONE;
     }
 
-    /** labctl's credentials for the gateway. */
-    public ClientCredentials credentials() {
-        return new ClientCredentials(
-                tls(CertSubject.CLIENT_NO_CN),
-                lab.nodes().stream()
-                        .flatMap(it -> client(it).token().toOptional().stream())
-                        .findFirst()
-                        .orElse(""),
+    /** How labctl reaches all nodes' gateways, which reject a certificate with a common name. */
+    public ClientConfig clientConfig() {
+        return clientConfig(lab.nodes())
+                .with(
+                        new ClientCredentials(
+                                tls(CertSubject.CLIENT_NO_CN),
+                                tls(CertSubject.LABCTL_PEER),
+                                lab.tls(),
+                                login));
+    }
+
+    private ClientConfig clientConfig(List<NodeSpec> nodes) {
+        return new ClientConfig(
+                nodes.stream().map(this::endpoint).toList(),
+                ClientCredentials.of(tls(CertSubject.CLIENT_NO_CN), login),
+                driver.requestTimeout(),
                 this::route);
     }
 
     /** A copy with another configuration; valid only before the lab is created. */
     public LiveLab withLab(Lab other) {
-        return new LiveLab(other, folder, driver, new HostContext(programLocator, time, login));
+        return new LiveLab(other, folder, driver, host);
     }
 
     /**
@@ -350,8 +361,7 @@ public final class LiveLab {
     }
 
     public NodeClient client(NodeSpec node) {
-        var http = transports.computeIfAbsent(tls(CertSubject.CLIENT_NO_CN), NodeClient::transport);
-        return new NodeClient(http, endpoint(node), driver.requestTimeout(), login);
+        return new NodeClient(clientConfig(List.of(node)));
     }
 
     /** Streams the last lines of the node's log to the consumer. */

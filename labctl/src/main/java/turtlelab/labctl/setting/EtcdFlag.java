@@ -1,6 +1,7 @@
 package turtlelab.labctl.setting;
 
 import java.util.Locale;
+import turtlelab.common.flags.FlagKind;
 
 /**
  * One of etcd's flags.
@@ -9,7 +10,7 @@ import java.util.Locale;
  * @param kind the type of its value in the flag table
  * @param hasEffect whether turtled implements it
  */
-record EtcdFlag(String name, String group, String kind, FlagFormat format, boolean hasEffect) {
+record EtcdFlag(String name, String group, FlagKind kind, FlagFormat format, boolean hasEffect) {
 
     /** The name in the environment and in a node's settings file. */
     String variable() {

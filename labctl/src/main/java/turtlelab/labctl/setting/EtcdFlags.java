@@ -1,10 +1,5 @@
 package turtlelab.labctl.setting;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
-
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -13,14 +8,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import turtlelab.common.base.Spelling;
+import turtlelab.common.flags.NodeFlag;
+import turtlelab.common.flags.NodeFlags;
 
-/**
- * The catalog of etcd 3.4's flags, read from turtled's flag table: one {@code
- * name|kind|default|support|help} line each, under group titles.
- */
+/** The flags that a lab's settings may name. */
 final class EtcdFlags {
 
-    private static final String TITLE = "# ";
     private static final int MAX_SUGGESTIONS = 3;
 
     /** Flags of etcd 3.5 that turtled accepts and etcd 3.4.23 rejects. */
@@ -95,33 +88,19 @@ final class EtcdFlags {
 
     private static Map<String, EtcdFlag> read() {
         var flags = new LinkedHashMap<String, EtcdFlag>();
-        var group = "";
-        for (var line : table().lines().toList()) {
-            if (line.startsWith(TITLE)) {
-                group = line.substring(TITLE.length());
-            } else {
-                var flag = flag(group, line.split("\\|", -1));
-                flags.put(flag.name(), flag);
+        for (var group : NodeFlags.groups()) {
+            for (var it : group.flags()) {
+                flags.put(
+                        it.name(),
+                        new EtcdFlag(
+                                it.name(),
+                                group.title(),
+                                it.kind(),
+                                FlagFormat.of(it.name(), it.kind()),
+                                it.support() == NodeFlag.Support.WORKS));
             }
         }
         V3_5_ONLY.forEach(flags::remove);
         return Collections.unmodifiableMap(flags);
-    }
-
-    private static EtcdFlag flag(String group, String... cells) {
-        return new EtcdFlag(
-                cells[0],
-                group,
-                cells[1],
-                FlagFormat.of(cells[0], cells[1]),
-                cells[3].equals("WORKS"));
-    }
-
-    private static String table() {
-        try (var in = requireNonNull(EtcdFlags.class.getResourceAsStream("flags.txt"))) {
-            return new String(in.readAllBytes(), UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import turtlelab.etcdctl.flag.GoDuration;
+import turtlelab.common.flags.FlagKind;
+import turtlelab.common.text.GoDuration;
 
 /**
  * The accepted syntax of a flag's value, and its conversion to etcd's form.
@@ -65,16 +66,16 @@ record FlagFormat(String examples, Function<String, Optional<String>> parser) {
      *
      * @param kind its type in the flag table
      */
-    static FlagFormat of(String flag, String kind) {
+    static FlagFormat of(String flag, FlagKind kind) {
         var special = SPECIAL.get(flag);
         if (special != null) {
             return special;
         }
         return switch (kind) {
-            case "BOOL" -> BOOLEAN;
-            case "UINT", "INT" -> flag.endsWith("-bytes") ? BYTES : COUNT;
-            case "DURATION" -> DURATION;
-            case "URLS", "CLIENT_URLS", "ORIGINS" -> ORIGINS;
+            case BOOL -> BOOLEAN;
+            case UINT, INT -> flag.endsWith("-bytes") ? BYTES : COUNT;
+            case DURATION -> DURATION;
+            case URLS, CLIENT_URLS, ORIGINS -> ORIGINS;
             default -> TEXT;
         };
     }

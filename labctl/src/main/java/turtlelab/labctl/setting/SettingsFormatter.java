@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import turtlelab.common.text.GoDuration;
 import turtlelab.common.yaml.ConfigKeys;
 import turtlelab.drivers.exec.ShellCommand;
-import turtlelab.etcdctl.flag.GoDuration;
 
 /**
  * A formatter of a node's variables as command-line flags or YAML. Variables that are not etcd
@@ -75,9 +75,9 @@ public final class SettingsFormatter {
                     .collect(Collectors.joining(", ", "[", "]"));
         }
         return switch (flag.kind()) {
-            case "BOOL" -> String.valueOf(TRUE.contains(text));
-            case "UINT", "INT" -> text.replaceFirst("^0+(?=[0-9])", ""); // a leading 0 means octal
-            case "DURATION" ->
+            case BOOL -> String.valueOf(TRUE.contains(text));
+            case UINT, INT -> text.replaceFirst("^0+(?=[0-9])", ""); // a leading 0 means octal
+            case DURATION ->
                     GoDuration.parse(text)
                             .map(Duration::toNanos)
                             .map(String::valueOf)

@@ -30,6 +30,7 @@ class ArchitectureTest implements LayeringRules {
 
     @Test
     void onlyBenchAndAotTrainingUseGrpc() {
-        LAYERS.only(List.of("bench", "aot"), "io.etcd..", "io.grpc..").check(LAYERS.classes());
+        LAYERS.only(List.of("bench", "aot"), "turtlelab.api..", "io.grpc..")
+                .check(LAYERS.classes());
     }
 }

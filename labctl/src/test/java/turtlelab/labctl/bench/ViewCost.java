@@ -52,7 +52,7 @@ final class ViewCost {
 
     private static void measureLatency(String url, BlockingQueue<Long> keys)
             throws InterruptedException {
-        var node = new KeyValueClient(new NodeClient(NodeClient.transport(), url, TIMEOUT));
+        var node = new KeyValueClient(new NodeClient(url, TIMEOUT));
         var late = new long[WRITES];
         for (int i = 0; i < WRITES; i++) {
             Clock.SYSTEM.pause(Duration.ofMillis(150));

@@ -32,7 +32,7 @@ class NodeClientTest {
 
     private NodeClient client(Duration limit) {
         var url = "http://127.2.13.1:" + server.getAddress().getPort();
-        return new NodeClient(NodeClient.transport(), url, limit);
+        return new NodeClient(url, limit);
     }
 
     private void stub(String path, int code, String body) {

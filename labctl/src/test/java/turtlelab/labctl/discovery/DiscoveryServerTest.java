@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.RecordingClock;
-import turtlelab.common.base.SimpleHttp;
-import turtlelab.common.base.SimpleHttp.Reply;
-import turtlelab.common.base.SimpleHttp.Request;
+import turtlelab.common.http.SimpleHttp;
+import turtlelab.common.http.SimpleHttp.Reply;
+import turtlelab.common.http.SimpleHttp.Request;
 import turtlelab.etcdctl.fixture.EtcdProcess;
 
 class DiscoveryServerTest {

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import turtlelab.common.client.ClientCredentials;
 import turtlelab.node.discovery.Bootstrap;
 import turtlelab.node.discovery.BootstrapDecision;
 import turtlelab.node.discovery.BootstrapFlags;
@@ -26,7 +27,8 @@ final class IdentityResolver {
 
     private IdentityResolver() {}
 
-    static NodeIdentity identify(NodeConfig config, DataDir data, RemoteCluster remote)
+    static NodeIdentity identify(
+            NodeConfig config, DataDir data, RemoteCluster remote, ClientCredentials credentials)
             throws IOException, NodeStartException, InterruptedException {
         var bootstrap = new Bootstrap(remote, new UrlComparison(IdentityResolver::address));
         var stored = data.identity();
@@ -37,7 +39,7 @@ final class IdentityResolver {
                                     + " its own, or name an empty --data-dir")
                             .formatted(data.path()));
         }
-        var flags = resolveFlags(config, stored);
+        var flags = resolveFlags(config, stored, credentials);
         return switch (bootstrap.decide(flags, stored)) {
             case BootstrapDecision.Restart(var identity) -> {
                 logIgnoredDiscovery(config);
@@ -65,10 +67,12 @@ final class IdentityResolver {
     }
 
     /** The bootstrap flags, completed with the results of discovery. */
-    private static BootstrapFlags resolveFlags(NodeConfig config, Optional<NodeIdentity> stored)
+    private static BootstrapFlags resolveFlags(
+            NodeConfig config, Optional<NodeIdentity> stored, ClientCredentials credentials)
             throws NodeStartException, InterruptedException {
         return switch (config.discovery()) {
-            case DiscoveryMethod.Elastic elastic -> joinElastic(elastic, config, stored);
+            case DiscoveryMethod.Elastic elastic ->
+                    joinElastic(elastic, config, stored, credentials);
             case DiscoveryMethod.StaticList _ -> config.bootstrap();
             case DiscoveryMethod.Dynamic method ->
                     stored.isPresent() ? config.bootstrap() : discover(method, config);
@@ -76,9 +80,13 @@ final class IdentityResolver {
     }
 
     private static BootstrapFlags joinElastic(
-            DiscoveryMethod.Elastic elastic, NodeConfig config, Optional<NodeIdentity> stored)
+            DiscoveryMethod.Elastic elastic,
+            NodeConfig config,
+            Optional<NodeIdentity> stored,
+            ClientCredentials credentials)
             throws NodeStartException, InterruptedException {
-        return switch (new ElasticDiscovery(elastic).find(config.bootstrap(), stored)) {
+        return switch (new ElasticDiscovery(elastic, credentials)
+                .find(config.bootstrap(), stored)) {
             case ElasticDiscovery.Result.Start(var flags) -> flags;
             case ElasticDiscovery.Result.NewCluster _ ->
                     stored.isPresent() ? config.bootstrap() : discover(elastic.source(), config);

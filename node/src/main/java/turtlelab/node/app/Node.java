@@ -70,7 +70,9 @@ public final class Node implements AutoCloseable {
             var factory = NodeFactory.of(config, time, shutdown);
             var data = opening.add(DataDir.open(config.directories().data()));
             var calls = factory.peerCalls();
-            var identity = IdentityResolver.identify(config, data, calls);
+            var identity =
+                    IdentityResolver.identify(
+                            config, data, calls, factory.security().credentials());
             var validator = factory.validator(identity, data);
             var storage = factory.storage(data, disk);
             var replica = opening.add(factory.replica(identity, storage, validator));

@@ -7,7 +7,6 @@ import turtlelab.node.app.auto.AutoFlags;
 import turtlelab.node.app.auto.HostConfig;
 import turtlelab.node.app.flags.ConfigException;
 import turtlelab.node.app.flags.FlagSettings;
-import turtlelab.node.app.flags.GoDurationParser;
 import turtlelab.node.app.join.DiscoveryFlags;
 import turtlelab.node.app.maintenance.MaintenanceConfig;
 import turtlelab.node.app.security.SecurityConfig;
@@ -154,9 +153,9 @@ public record NodeConfig(
                         clamp(settings.number("max-request-bytes")),
                         clamp(settings.number("max-concurrent-streams")),
                         new KeepalivePolicy(
-                                duration(settings, "grpc-keepalive-min-time"),
-                                duration(settings, "grpc-keepalive-interval"),
-                                duration(settings, "grpc-keepalive-timeout"))),
+                                settings.duration("grpc-keepalive-min-time"),
+                                settings.duration("grpc-keepalive-interval"),
+                                settings.duration("grpc-keepalive-timeout"))),
                 MaintenanceConfig.of(settings),
                 AccessRules.of(settings.text("cors"), settings.text("host-whitelist"))
                         .withGateway(settings.bool("enable-grpc-gateway")),
@@ -173,12 +172,8 @@ public record NodeConfig(
 
     /** As in etcd: never more often than every 100 ms, and nothing below zero. */
     private static Duration progressInterval(FlagSettings settings) {
-        var requested = duration(settings, "experimental-watch-progress-notify-interval");
+        var requested = settings.duration("experimental-watch-progress-notify-interval");
         return requested.compareTo(MIN_PROGRESS_INTERVAL) < 0 ? MIN_PROGRESS_INTERVAL : requested;
-    }
-
-    private static Duration duration(FlagSettings settings, String flag) {
-        return GoDurationParser.parse(settings.text(flag)).orElse(Duration.ZERO);
     }
 
     private static int clamp(long number) {

@@ -1,30 +1,58 @@
 package turtlelab.node.auth;
 
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JOSEObjectType;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.JWSObject;
+import com.nimbusds.jose.JWSSigner;
+import com.nimbusds.jose.JWSVerifier;
+import com.nimbusds.jose.Payload;
+import com.nimbusds.jose.crypto.ECDSASigner;
+import com.nimbusds.jose.crypto.MACSigner;
+import com.nimbusds.jose.crypto.RSASSASigner;
+import com.nimbusds.jose.crypto.factories.DefaultJWSVerifierFactory;
+import com.nimbusds.jose.crypto.opts.AllowWeakRSAKey;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.security.Key;
-import java.security.MessageDigest;
 import java.security.PrivateKey;
-import java.security.PublicKey;
-import java.security.Signature;
-import java.security.spec.MGF1ParameterSpec;
-import java.security.spec.PSSParameterSpec;
+import java.security.interfaces.ECPrivateKey;
+import java.text.ParseException;
+import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
-import javax.crypto.Mac;
+import java.util.Set;
+import java.util.TreeMap;
 import javax.crypto.spec.SecretKeySpec;
 import turtlelab.common.tls.Pem;
 import turtlelab.common.tls.TlsFileException;
 
 /** A JWT signing algorithm, such as {@code RS256}, with its keys. */
 public final class JwtSignMethod {
-    private final String name;
-    private final Optional<? extends Key> signingKey;
-    private final Key verifyingKey;
+    /** HMAC pads a shorter secret with zeros itself, so padding does not change signatures. */
+    private static final int HMAC_BLOCK_BYTES = 64;
 
-    private JwtSignMethod(String name, Optional<? extends Key> signingKey, Key verifyingKey) {
-        this.name = name;
-        this.signingKey = signingKey;
-        this.verifyingKey = verifyingKey;
+    private final JWSHeader header;
+    private final Optional<JWSSigner> signer;
+    private final JWSVerifier verifier;
+
+    private JwtSignMethod(String name, Optional<? extends Key> signingKey, Key verifyingKey)
+            throws JOSEException {
+        header = new JWSHeader.Builder(JWSAlgorithm.parse(name)).type(JOSEObjectType.JWT).build();
+        verifier = new DefaultJWSVerifierFactory().createJWSVerifier(header, verifyingKey);
+        signer = signingKey.isPresent() ? Optional.of(signer(signingKey.get())) : Optional.empty();
+        if (signer.isPresent() && verify(signed(Map.of(), signer.get())).isEmpty()) {
+            throw new JOSEException("the keys do not match");
+        }
+    }
+
+    /** Accepts every key size that etcd does. */
+    private static JWSSigner signer(Key key) throws JOSEException {
+        return switch (key) {
+            case ECPrivateKey ec -> new ECDSASigner(ec);
+            case PrivateKey rsa -> new RSASSASigner(rsa, Set.of(AllowWeakRSAKey.getInstance()));
+            default -> new MACSigner(key.getEncoded());
+        };
     }
 
     public static boolean isKnown(String name) {
@@ -45,86 +73,52 @@ public final class JwtSignMethod {
                                 () ->
                                         new TlsFileException(
                                                 "auth: missing key data: give priv-key=FILE"));
-        if (isShared) {
-            var secret = new SecretKeySpec(Pem.bytes(file), "HmacSHA" + name.substring(2));
-            return new JwtSignMethod(name, Optional.of(secret), secret);
-        }
-        var method =
-                new JwtSignMethod(
-                        name,
-                        privateKey.map(Pem::privateKey),
-                        publicKey.map(Pem::publicKey).orElseGet(() -> Pem.derivePublicKey(file)));
-        if (!method.selfTest()) {
+        try {
+            if (isShared) {
+                var bytes = Pem.bytes(file);
+                var secret =
+                        new SecretKeySpec(
+                                Arrays.copyOf(bytes, Math.max(bytes.length, HMAC_BLOCK_BYTES)),
+                                "HmacSHA" + name.substring(2));
+                return new JwtSignMethod(name, Optional.of(secret), secret);
+            }
+            return new JwtSignMethod(
+                    name,
+                    privateKey.map(Pem::privateKey),
+                    publicKey.map(Pem::publicKey).orElseGet(() -> Pem.derivePublicKey(file)));
+        } catch (JOSEException | IllegalArgumentException e) {
             throw new TlsFileException(
-                    ("auth: invalid auth options: %s must be a key for %s, and pub-key its public"
-                                    + " key")
-                            .formatted(file, name));
-        }
-        return method;
-    }
-
-    private boolean selfTest() {
-        var sample = new byte[1];
-        try {
-            signature().initVerify((PublicKey) verifyingKey);
-            return signingKey.isEmpty() || verify(sample, signed(sample, signingKey.get()));
-        } catch (GeneralSecurityException _) {
-            return false;
+                    "auth: invalid auth options: %s must be a key for %s, and pub-key its public key"
+                            .formatted(file, name),
+                    e);
         }
     }
 
-    String name() {
-        return name;
-    }
-
-    /** Empty without a private key. */
-    Optional<byte[]> sign(byte[] text) {
+    /** A token with these claims; empty without a private key. */
+    Optional<String> sign(Map<String, Object> claims) {
         try {
-            return signingKey.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(signed(text, signingKey.get()));
-        } catch (GeneralSecurityException e) {
+            return signer.isEmpty() ? Optional.empty() : Optional.of(signed(claims, signer.get()));
+        } catch (JOSEException e) {
             throw new IllegalStateException("the key was tested at startup", e);
         }
     }
 
-    boolean verify(byte[] text, byte[] claimed) {
+    private String signed(Map<String, Object> claims, JWSSigner with) throws JOSEException {
+        var token = new JWSObject(header, new Payload(new TreeMap<>(claims)));
+        token.sign(with);
+        return token.serialize();
+    }
+
+    /** The claims as JSON; empty unless the token is signed with this algorithm and key. */
+    Optional<String> verify(String text) {
         try {
-            if (!(verifyingKey instanceof PublicKey key)) {
-                return MessageDigest.isEqual(signed(text, verifyingKey), claimed);
-            }
-            var signature = signature();
-            signature.initVerify(key);
-            signature.update(text);
-            return signature.verify(claimed);
-        } catch (GeneralSecurityException _) { // a malformed signature
-            return false;
+            var token = JWSObject.parse(text);
+            return token.getHeader().getAlgorithm().equals(header.getAlgorithm())
+                            && token.verify(verifier)
+                    ? Optional.of(token.getPayload().toString())
+                    : Optional.empty();
+        } catch (ParseException | JOSEException _) {
+            return Optional.empty();
         }
-    }
-
-    private byte[] signed(byte[] text, Key key) throws GeneralSecurityException {
-        if (key instanceof PrivateKey own) {
-            var signature = signature();
-            signature.initSign(own);
-            signature.update(text);
-            return signature.sign();
-        }
-        var mac = Mac.getInstance(key.getAlgorithm());
-        mac.init(key);
-        return mac.doFinal(text);
-    }
-
-    private Signature signature() throws GeneralSecurityException {
-        int bits = Integer.parseInt(name.substring(2));
-        if (!name.startsWith("PS")) {
-            return Signature.getInstance(
-                    "SHA" + bits + (name.startsWith("RS") ? "withRSA" : "withECDSAinP1363Format"));
-        }
-        var hash = "SHA-" + bits;
-        var signature = Signature.getInstance("RSASSA-PSS");
-        signature.setParameter(
-                new PSSParameterSpec(
-                        hash, "MGF1", new MGF1ParameterSpec(hash), bits / Byte.SIZE, 1));
-        return signature;
     }
 }

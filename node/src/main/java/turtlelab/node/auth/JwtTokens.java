@@ -1,13 +1,9 @@
 package turtlelab.node.auth;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import turtlelab.common.base.Json;
 import turtlelab.node.base.Bytes;
@@ -36,19 +32,7 @@ public final class JwtTokens implements TokenProvider {
     /** Empty on a member that has only the public key. */
     public Optional<String> issue(String user, long revision) {
         long expiry = time.now().plus(ttl).getEpochSecond();
-        var text =
-                part(Map.of("alg", method.name(), "typ", "JWT"))
-                        + "."
-                        + part(Map.of("username", user, "revision", revision, "exp", expiry));
-        return method.sign(text.getBytes(UTF_8)).map(it -> text + "." + encoded(it));
-    }
-
-    private static String part(Map<String, ?> fields) {
-        return encoded(Json.write(new TreeMap<>(fields)).getBytes(UTF_8));
-    }
-
-    private static String encoded(byte[] bytes) {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+        return method.sign(Map.of("username", user, "revision", revision, "exp", expiry));
     }
 
     @Override
@@ -70,18 +54,7 @@ public final class JwtTokens implements TokenProvider {
     }
 
     private Optional<Claims> claims(String token) {
-        var parts = token.split("[.]", -1);
-        try {
-            boolean isValid =
-                    parts.length == 3
-                            && method.verify(
-                                    (parts[0] + "." + parts[1]).getBytes(UTF_8),
-                                    Base64.getUrlDecoder().decode(parts[2]))
-                            && json(parts[0]).path("alg").asText().equals(method.name());
-            return isValid ? claims(json(parts[1])) : Optional.empty();
-        } catch (IllegalArgumentException _) {
-            return Optional.empty();
-        }
+        return method.verify(token).map(Json::read).flatMap(JwtTokens::claims);
     }
 
     private static Optional<Claims> claims(JsonNode json) {
@@ -94,9 +67,5 @@ public final class JwtTokens implements TokenProvider {
                                 new AuthInfo(AuthInfo.Method.JWT, user.asText(), revision.asLong()),
                                 expiry.asLong()))
                 : Optional.empty();
-    }
-
-    private static JsonNode json(String part) {
-        return Json.read(new String(Base64.getUrlDecoder().decode(part), UTF_8));
     }
 }

@@ -2,6 +2,7 @@ package turtlelab.node.discovery;
 
 import java.time.Duration;
 import java.util.List;
+import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.discovery.DiscoveryUrl;
 import turtlelab.common.discovery.dns.SrvCluster;
 import turtlelab.common.membership.join.JoinRequest;
@@ -18,7 +19,8 @@ public sealed interface DiscoveryMethod {
     record ServiceUrl(DiscoveryUrl url) implements Dynamic {}
 
     /** Discovery through the v3 keys of a running cluster, given its client URLs and a token. */
-    record V3Keys(List<String> endpoints, String token) implements Dynamic {
+    record V3Keys(List<String> endpoints, String token, ClientCredentials credentials)
+            implements Dynamic {
         public V3Keys {
             endpoints = List.copyOf(endpoints);
         }

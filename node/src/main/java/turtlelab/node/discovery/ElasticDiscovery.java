@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import turtlelab.common.base.Clock;
+import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.discovery.V2DiscoveryRegistry;
 import turtlelab.common.discovery.V3DiscoveryRegistry;
 import turtlelab.common.discovery.dns.NameServerOverride;
@@ -20,8 +21,10 @@ public final class ElasticDiscovery {
     private static final Logger LOG = LoggerFactory.getLogger(ElasticDiscovery.class);
 
     private final DiscoveryMethod.Elastic method;
+    private final ClientCredentials credentials;
 
-    public ElasticDiscovery(DiscoveryMethod.Elastic method) {
+    public ElasticDiscovery(DiscoveryMethod.Elastic method, ClientCredentials credentials) {
+        this.credentials = credentials;
         this.method = method;
     }
 
@@ -52,7 +55,8 @@ public final class ElasticDiscovery {
                                 stored.isEmpty(),
                                 stored.map(identity -> identity.member().value())),
                         method.options(),
-                        method.limits());
+                        method.limits(),
+                        credentials);
         var result = new Joiner(source(), request, Clock.SYSTEM, journal).run();
         journal.lines().forEach(line -> LOG.info("join: {}", line));
         return switch (result) {
@@ -76,7 +80,8 @@ public final class ElasticDiscovery {
                     MemberSources.service(new V2DiscoveryRegistry(url), url.text());
             case DiscoveryMethod.V3Keys keys ->
                     MemberSources.service(
-                            new V3DiscoveryRegistry(keys.endpoints(), keys.token()),
+                            new V3DiscoveryRegistry(
+                                    keys.endpoints(), keys.token(), keys.credentials()),
                             keys.describe());
             case DiscoveryMethod.DnsSrv(var query, var _) ->
                     MemberSources.dns(NameServerOverride.dns(), query.domain(), query.suffix());

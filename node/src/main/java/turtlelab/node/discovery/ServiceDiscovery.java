@@ -36,7 +36,7 @@ public final class ServiceDiscovery {
 
     /** Uses the v3 keys of another cluster. */
     public static ServiceDiscovery in(DiscoveryMethod.V3Keys keys, Path dataDir) {
-        var registry = new V3DiscoveryRegistry(keys.endpoints(), keys.token());
+        var registry = new V3DiscoveryRegistry(keys.endpoints(), keys.token(), keys.credentials());
         return new ServiceDiscovery(registry, keys.token(), keys.describe(), dataDir);
     }
 

@@ -1,17 +1,17 @@
 package turtlelab.node.grpc;
 
-import io.etcd.jetcd.api.MemberAddRequest;
-import io.etcd.jetcd.api.MemberAddResponse;
-import io.etcd.jetcd.api.MemberListRequest;
-import io.etcd.jetcd.api.MemberListResponse;
-import io.etcd.jetcd.api.MemberPromoteRequest;
-import io.etcd.jetcd.api.MemberPromoteResponse;
-import io.etcd.jetcd.api.MemberRemoveRequest;
-import io.etcd.jetcd.api.MemberRemoveResponse;
-import io.etcd.jetcd.api.MemberUpdateRequest;
-import io.etcd.jetcd.api.MemberUpdateResponse;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import turtlelab.api.MemberAddRequest;
+import turtlelab.api.MemberAddResponse;
+import turtlelab.api.MemberListRequest;
+import turtlelab.api.MemberListResponse;
+import turtlelab.api.MemberPromoteRequest;
+import turtlelab.api.MemberPromoteResponse;
+import turtlelab.api.MemberRemoveRequest;
+import turtlelab.api.MemberRemoveResponse;
+import turtlelab.api.MemberUpdateRequest;
+import turtlelab.api.MemberUpdateResponse;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.grpc.auth.AuthGuard;
 import turtlelab.node.member.MemberService;
@@ -19,8 +19,6 @@ import turtlelab.node.replica.Outcome;
 
 /** The calls of etcd's Cluster service. */
 final class ClusterCalls {
-    /** {@code MemberListRequest.linearizable}, added in etcd 3.5. */
-    private static final int LINEARIZABLE_FIELD = 1;
 
     private final AuthGuard guard;
     private final MemberService members;
@@ -33,7 +31,7 @@ final class ClusterCalls {
     }
 
     CompletableFuture<RpcResult<MemberListResponse>> list(MemberListRequest request) {
-        return request.getUnknownFields().getField(LINEARIZABLE_FIELD).getVarintList().contains(1L)
+        return request.getLinearizable()
                 ? guard.afterReadIndex(() -> CompletableFuture.completedFuture(localList()))
                 : CompletableFuture.completedFuture(localList());
     }

@@ -3,14 +3,14 @@ package turtlelab.node.grpc;
 import com.google.protobuf.ByteOutput;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import io.etcd.jetcd.api.DeleteRangeRequest;
-import io.etcd.jetcd.api.PutRequest;
-import io.etcd.jetcd.api.RangeRequest;
-import io.etcd.jetcd.api.RequestOp;
-import io.etcd.jetcd.api.TxnRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import turtlelab.api.DeleteRangeRequest;
+import turtlelab.api.PutRequest;
+import turtlelab.api.RangeRequest;
+import turtlelab.api.RequestOp;
+import turtlelab.api.TxnRequest;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.state.mvcc.Compare;
 import turtlelab.node.state.mvcc.KeyRange;
@@ -23,7 +23,6 @@ import turtlelab.node.state.mvcc.RangeOptions;
  * TxnRequestChecks}.
  */
 final class RequestMapper {
-    private static final int LEASE_FIELD = 8;
 
     private RequestMapper() {}
 
@@ -130,14 +129,14 @@ final class RequestMapper {
         };
     }
 
-    private static Compare compare(io.etcd.jetcd.api.Compare compare) {
+    private static Compare compare(turtlelab.api.Compare compare) {
         return new Compare(
                 range(compare.getKey(), compare.getRangeEnd()),
                 relation(compare.getResult()),
                 operand(compare));
     }
 
-    private static Compare.Relation relation(io.etcd.jetcd.api.Compare.CompareResult result) {
+    private static Compare.Relation relation(turtlelab.api.Compare.CompareResult result) {
         return switch (result) {
             case EQUAL -> Compare.Relation.EQUAL;
             case GREATER -> Compare.Relation.GREATER;
@@ -147,20 +146,15 @@ final class RequestMapper {
         };
     }
 
-    private static Compare.Operand operand(io.etcd.jetcd.api.Compare compare) {
+    private static Compare.Operand operand(turtlelab.api.Compare compare) {
         return switch (compare.getTarget()) {
             case VERSION -> new Compare.Operand.Version(compare.getVersion());
             case CREATE -> new Compare.Operand.CreateRevision(compare.getCreateRevision());
             case MOD -> new Compare.Operand.ModRevision(compare.getModRevision());
             case VALUE -> new Compare.Operand.Value(bytes(compare.getValue()));
-            case UNRECOGNIZED -> new Compare.Operand.Lease(lease(compare));
+            case LEASE -> new Compare.Operand.Lease(compare.getLease());
+            case UNRECOGNIZED -> throw new IllegalArgumentException("an unknown target");
         };
-    }
-
-    /** The lease to compare with: the library's message does not know this field yet. */
-    private static long lease(io.etcd.jetcd.api.Compare compare) {
-        var values = compare.getUnknownFields().getField(LEASE_FIELD).getVarintList();
-        return values.isEmpty() ? 0 : values.getLast();
     }
 
     /** Takes the array of a {@link ByteString} itself where it is exactly the string. */

@@ -1,6 +1,6 @@
 package turtlelab.node.grpc;
 
-import io.etcd.jetcd.api.ResponseHeader;
+import turtlelab.api.ResponseHeader;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.ApplyResult;

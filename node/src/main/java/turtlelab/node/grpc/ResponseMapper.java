@@ -2,14 +2,14 @@ package turtlelab.node.grpc;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import io.etcd.jetcd.api.DeleteRangeResponse;
-import io.etcd.jetcd.api.Member;
-import io.etcd.jetcd.api.PutResponse;
-import io.etcd.jetcd.api.RangeResponse;
-import io.etcd.jetcd.api.ResponseHeader;
-import io.etcd.jetcd.api.ResponseOp;
-import io.etcd.jetcd.api.TxnResponse;
 import java.util.List;
+import turtlelab.api.DeleteRangeResponse;
+import turtlelab.api.Member;
+import turtlelab.api.PutResponse;
+import turtlelab.api.RangeResponse;
+import turtlelab.api.ResponseHeader;
+import turtlelab.api.ResponseOp;
+import turtlelab.api.TxnResponse;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.state.MemberTable.MemberInfo;
 import turtlelab.node.state.mvcc.KeyValue;
@@ -85,8 +85,8 @@ public final class ResponseMapper {
     }
 
     /** A version of a key. */
-    public static io.etcd.jetcd.api.KeyValue keyValue(KeyValue kv) {
-        return io.etcd.jetcd.api.KeyValue.newBuilder()
+    public static turtlelab.api.KeyValue keyValue(KeyValue kv) {
+        return turtlelab.api.KeyValue.newBuilder()
                 .setKey(bytes(kv.key()))
                 .setCreateRevision(kv.createRevision())
                 .setModRevision(kv.modRevision())

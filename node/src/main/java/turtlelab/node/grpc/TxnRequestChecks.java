@@ -1,16 +1,15 @@
 package turtlelab.node.grpc;
 
-import io.etcd.jetcd.api.Compare;
-import io.etcd.jetcd.api.Compare.CompareResult;
-import io.etcd.jetcd.api.RequestOp;
-import io.etcd.jetcd.api.TxnRequest;
 import java.util.List;
 import java.util.stream.Stream;
+import turtlelab.api.Compare;
+import turtlelab.api.Compare.CompareResult;
+import turtlelab.api.Compare.CompareTarget;
+import turtlelab.api.RequestOp;
+import turtlelab.api.TxnRequest;
 
 /** Checks that need a transaction's protobuf form: unknown enum values, and serializable reads. */
 final class TxnRequestChecks {
-    /** The compare target that the library's enum does not know yet. */
-    private static final int LEASE_TARGET = 4;
 
     private TxnRequestChecks() {}
 
@@ -29,8 +28,7 @@ final class TxnRequestChecks {
 
     private static boolean isKnown(Compare compare) {
         return compare.getResult() != CompareResult.UNRECOGNIZED
-                && compare.getTargetValue() >= 0
-                && compare.getTargetValue() <= LEASE_TARGET;
+                && compare.getTarget() != CompareTarget.UNRECOGNIZED;
     }
 
     private static boolean isSerializable(List<RequestOp> ops) {

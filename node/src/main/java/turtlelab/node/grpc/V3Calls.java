@@ -4,31 +4,29 @@ import static turtlelab.node.state.auth.RequiredPermission.Level.ANY_USER;
 import static turtlelab.node.state.auth.RequiredPermission.Level.ROOT;
 
 import com.google.protobuf.Message;
-import io.etcd.jetcd.api.AlarmRequest;
-import io.etcd.jetcd.api.AlarmResponse;
-import io.etcd.jetcd.api.AuthGrpc;
-import io.etcd.jetcd.api.ClusterGrpc;
-import io.etcd.jetcd.api.ElectionGrpc;
-import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.LeaseGrpc;
-import io.etcd.jetcd.api.MaintenanceGrpc;
-import io.etcd.jetcd.api.RangeRequest;
-import io.etcd.jetcd.api.StatusRequest;
-import io.etcd.jetcd.api.lock.LockGrpc;
 import io.grpc.MethodDescriptor;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import turtlelab.api.AlarmRequest;
+import turtlelab.api.AlarmResponse;
+import turtlelab.api.AuthGrpc;
+import turtlelab.api.ClusterGrpc;
+import turtlelab.api.ElectionGrpc;
+import turtlelab.api.KVGrpc;
+import turtlelab.api.LeaseGrpc;
+import turtlelab.api.LockGrpc;
+import turtlelab.api.MaintenanceGrpc;
+import turtlelab.api.RangeRequest;
+import turtlelab.api.StatusRequest;
 import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.grpc.auth.AccountCalls;
 import turtlelab.node.grpc.auth.AccountReads;
 import turtlelab.node.grpc.auth.AuthGuard;
-import turtlelab.node.grpc.auth.AuthStatus;
 import turtlelab.node.grpc.auth.AuthenticatedCall;
 import turtlelab.node.grpc.lease.LeaseCalls;
-import turtlelab.node.grpc.lease.LeaseListing;
 import turtlelab.node.grpc.lock.ElectionCalls;
 import turtlelab.node.grpc.lock.LockCalls;
 import turtlelab.node.grpc.maintenance.MaintenanceCalls;
@@ -88,7 +86,7 @@ public final class V3Calls {
                 rpc(AuthGrpc.getAuthenticateMethod(), "/auth/authenticate", calls.login()),
                 rpc(AuthGrpc.getAuthEnableMethod(), "/auth/enable", calls::enable),
                 rpc(AuthGrpc.getAuthDisableMethod(), "/auth/disable", calls::disable),
-                rpc(AuthStatus.method(), "/auth/status", reads::status),
+                rpc(AuthGrpc.getAuthStatusMethod(), "/auth/status", reads::status),
                 rpc(AuthGrpc.getUserAddMethod(), "/auth/user/add", calls::addUser),
                 rpc(AuthGrpc.getUserGetMethod(), "/auth/user/get", reads::user),
                 rpc(AuthGrpc.getUserListMethod(), "/auth/user/list", reads::users),
@@ -158,7 +156,7 @@ public final class V3Calls {
                         LeaseGrpc.getLeaseTimeToLiveMethod(),
                         "/lease/timetolive",
                         guard.require(ANY_USER, lease::timeToLive)),
-                rpc(LeaseListing.method(), "/lease/leases", lease::leases));
+                rpc(LeaseGrpc.getLeaseLeasesMethod(), "/lease/leases", lease::leases));
     }
 
     private Stream<Rpc<?, ?>> lock(LockCalls lock) {

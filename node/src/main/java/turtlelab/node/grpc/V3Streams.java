@@ -1,13 +1,13 @@
 package turtlelab.node.grpc;
 
 import com.google.protobuf.Message;
-import io.etcd.jetcd.api.ElectionGrpc;
-import io.etcd.jetcd.api.LeaseGrpc;
-import io.etcd.jetcd.api.MaintenanceGrpc;
-import io.etcd.jetcd.api.WatchRequest;
-import io.etcd.jetcd.api.lock.LockGrpc;
 import io.grpc.MethodDescriptor;
 import java.util.List;
+import turtlelab.api.ElectionGrpc;
+import turtlelab.api.LeaseGrpc;
+import turtlelab.api.LockGrpc;
+import turtlelab.api.MaintenanceGrpc;
+import turtlelab.api.WatchRequest;
 import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.grpc.auth.AuthGuard;
 import turtlelab.node.grpc.lease.KeepAliveServer;

@@ -38,12 +38,14 @@ public final class PortTls {
 
     private final PortTlsConfig config;
     private final CaTrustManager trustManager;
+    private final Optional<PortTls> outbound;
     private List<String> stamps;
     private Tls current;
 
     private PortTls(PortTlsConfig config) {
         this.config = config;
         this.trustManager = config.files().trustManager(config.autoTls(), config.certPolicy());
+        this.outbound = config.outbound().map(PortTls::new);
         this.stamps = stamps();
         this.current = read();
     }
@@ -98,6 +100,11 @@ public final class PortTls {
         return current;
     }
 
+    /** The current context for connections to other members. */
+    public Tls outbound() {
+        return outbound.orElse(this).current();
+    }
+
     private Tls read() {
         var key = config.files().identity();
         key.flatMap(PortTls::validityError)
@@ -123,7 +130,7 @@ public final class PortTls {
 
     /** An engine for connecting to a peer, whose certificate must match the URL's host. */
     public SSLEngine clientEngine(HttpUrl url) {
-        var engine = current().context().createSSLEngine(url.bareHost(), url.port());
+        var engine = outbound().context().createSSLEngine(url.bareHost(), url.port());
         engine.setUseClientMode(true);
         var parameters = engine.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");

@@ -143,8 +143,8 @@ final class NodeConfigTest {
                 "--discovery-token=t|--discovery-endpoints and --discovery-token go together",
                 "--discovery-endpoints=h:1|--discovery-endpoints and --discovery-token go together",
                 "--discovery-endpoints=h:1 --discovery-token=a/b|and a token without a slash",
-                "--discovery-endpoints=https://h:1 --discovery-token=t|--discovery-endpoints"
-                        + " https://h:1: automatic joining works over http:// only",
+                "--discovery-endpoints=h:1 --discovery-token=t --discovery-cacert=/none|open /none",
+                "--join-user=root|--join-user: use USER:PASSWORD",
                 "--discovery-endpoints=h:1 --discovery-token=t --discovery-srv=a.b|multiple"
                         + " discovery or bootstrap flags are set",
             })

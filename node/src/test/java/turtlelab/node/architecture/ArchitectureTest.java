@@ -94,7 +94,7 @@ class ArchitectureTest implements LayeringRules {
 
     @Test
     void onlyTheClientPortKnowsEtcdsMessages() {
-        LAYERS.only(List.of("grpc", "http"), "io.etcd..").check(CLASSES);
+        LAYERS.only(List.of("grpc", "http"), "turtlelab.api..").check(CLASSES);
     }
 
     @Test

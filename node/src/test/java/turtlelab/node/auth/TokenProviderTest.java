@@ -8,12 +8,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPairGenerator;
+import java.security.Signature;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -21,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.common.tls.CertificateIssuer;
+import turtlelab.common.tls.Pem;
 import turtlelab.node.replica.ManualNodeTime;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.auth.AuthInfo;
@@ -58,12 +62,34 @@ class TokenProviderTest {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
-    private static String token(JwtSignMethod by, String alg, String claims) {
+    private static String token(String key, String alg, String claims) throws Exception {
         var text =
                 Stream.of("{'alg':'" + alg + "'}", claims)
                         .map(it -> part(it.replace('\'', '"').getBytes(UTF_8)))
                         .collect(Collectors.joining("."));
-        return text + "." + part(by.sign(text.getBytes(UTF_8)).orElseThrow());
+        return text + "." + part(sign(key, text.getBytes(UTF_8)));
+    }
+
+    /** RS256 with the RSA key, and HS256 with any other file. */
+    private static byte[] sign(String key, byte[] text) throws Exception {
+        var file = folder.resolve(key);
+        if (key.equals("rsa")) {
+            var signature = Signature.getInstance("SHA256withRSA");
+            signature.initSign(Pem.privateKey(file));
+            signature.update(text);
+            return signature.sign();
+        }
+        var mac = Mac.getInstance("HmacSHA256");
+        mac.init(new SecretKeySpec(Pem.bytes(file), "HmacSHA256"));
+        return mac.doFinal(text);
+    }
+
+    @Test
+    void aShortSharedSecretWorksAsInEtcd() throws Exception {
+        Files.writeString(folder.resolve("short"), "secret");
+        var tokens = new JwtTokens(method("HS256", "short"), TTL, time);
+
+        assertThat(tokens.authenticate(token("short", "HS256", CLAIMS))).contains(ANN);
     }
 
     @ParameterizedTest
@@ -78,36 +104,36 @@ class TokenProviderTest {
     }
 
     @Test
-    void aPublicKeyVerifiesButCannotIssue() {
+    void aPublicKeyVerifiesButCannotIssue() throws Exception {
         var tokens =
                 new JwtTokens(
                         JwtSignMethod.read(
                                 "RS256", Optional.empty(), Optional.of(folder.resolve("public"))),
                         TTL,
                         time);
-        assertThat(tokens.authenticate(token(method("RS256", "rsa"), "RS256", CLAIMS)))
-                .contains(ANN);
+        assertThat(tokens.authenticate(token("rsa", "RS256", CLAIMS))).contains(ANN);
         assertThat(tokens.issue("ann", 7)).isEmpty();
     }
 
     @Test
     @DisplayName("JWT without username, revision or exp; alg none; HS256 with the public key")
-    void forgedTokensAreRejected() {
+    void forgedTokensAreRejected() throws Exception {
         var rsa = method("RS256", "rsa");
         var tokens = new JwtTokens(rsa, TTL, time);
         assertThat(
                         List.of(
-                                token(rsa, "RS256", CLAIMS.replace("username", "x")),
-                                token(rsa, "RS256", CLAIMS.replace("revision", "x")),
-                                token(rsa, "RS256", CLAIMS.replace("exp", "x")),
-                                token(rsa, "RS256", CLAIMS.replace("7", "'7'")),
-                                token(rsa, "RS256", "["),
-                                token(rsa, "none", CLAIMS),
-                                token(rsa, "none", CLAIMS).replaceFirst("[^.]+$", ""),
-                                token(method("HS256", "public"), "HS256", CLAIMS),
-                                token(method("HS256", "public"), "RS256", CLAIMS),
+                                token("rsa", "RS256", CLAIMS.replace("username", "x")),
+                                token("rsa", "RS256", CLAIMS.replace("revision", "x")),
+                                token("rsa", "RS256", CLAIMS.replace("exp", "x")),
+                                token("rsa", "RS256", CLAIMS.replace("7", "'7'")),
+                                token("rsa", "RS256", "["),
+                                token("rsa", "none", CLAIMS),
+                                token("rsa", "none", CLAIMS).replaceFirst("[^.]+$", ""),
+                                token("public", "HS256", CLAIMS),
+                                token("public", "RS256", CLAIMS),
                                 "..",
                                 "%.%.%",
+                                "bnVsbA.e30.AA",
                                 ""))
                 .allSatisfy(it -> assertThat(tokens.authenticate(it)).isEmpty());
     }

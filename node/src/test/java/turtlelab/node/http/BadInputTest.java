@@ -4,22 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.AlarmRequest;
-import io.etcd.jetcd.api.CompactionRequest;
-import io.etcd.jetcd.api.Compare;
-import io.etcd.jetcd.api.HashKVRequest;
-import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.LeaseGrantRequest;
-import io.etcd.jetcd.api.LeaseGrpc;
-import io.etcd.jetcd.api.MaintenanceGrpc;
-import io.etcd.jetcd.api.PutRequest;
-import io.etcd.jetcd.api.RangeRequest;
-import io.etcd.jetcd.api.RequestOp;
-import io.etcd.jetcd.api.TxnRequest;
-import io.etcd.jetcd.api.WatchCreateRequest;
-import io.etcd.jetcd.api.WatchGrpc;
-import io.etcd.jetcd.api.WatchRequest;
-import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
@@ -29,6 +13,22 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import turtlelab.api.AlarmRequest;
+import turtlelab.api.CompactionRequest;
+import turtlelab.api.Compare;
+import turtlelab.api.HashKVRequest;
+import turtlelab.api.KVGrpc;
+import turtlelab.api.LeaseGrantRequest;
+import turtlelab.api.LeaseGrpc;
+import turtlelab.api.MaintenanceGrpc;
+import turtlelab.api.PutRequest;
+import turtlelab.api.RangeRequest;
+import turtlelab.api.RequestOp;
+import turtlelab.api.TxnRequest;
+import turtlelab.api.WatchCreateRequest;
+import turtlelab.api.WatchGrpc;
+import turtlelab.api.WatchRequest;
+import turtlelab.api.WatchResponse;
 
 /**
  * Requests that no sane client sends get a clear answer, and the node goes on. Too many operations

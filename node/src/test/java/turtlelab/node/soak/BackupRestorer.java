@@ -2,7 +2,6 @@ package turtlelab.node.soak;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.etcd.jetcd.api.SnapshotRequest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import turtlelab.api.SnapshotRequest;
 import turtlelab.node.app.snapshot.NodeSnapshotCommand;
 import turtlelab.node.soak.client.SoakClients;
 import turtlelab.node.soak.cluster.MemberDump;

@@ -1,10 +1,10 @@
 package turtlelab.node.soak;
 
-import io.etcd.jetcd.api.StatusRequest;
 import io.grpc.StatusRuntimeException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import turtlelab.api.StatusRequest;
 import turtlelab.node.soak.cluster.SoakCluster;
 import turtlelab.node.soak.cluster.SoakMember;
 

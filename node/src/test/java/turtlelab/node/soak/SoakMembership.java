@@ -1,12 +1,12 @@
 package turtlelab.node.soak;
 
-import io.etcd.jetcd.api.Member;
-import io.etcd.jetcd.api.MemberAddRequest;
-import io.etcd.jetcd.api.MemberListRequest;
-import io.etcd.jetcd.api.MemberPromoteRequest;
-import io.etcd.jetcd.api.MemberRemoveRequest;
 import java.io.IOException;
 import java.util.List;
+import turtlelab.api.Member;
+import turtlelab.api.MemberAddRequest;
+import turtlelab.api.MemberListRequest;
+import turtlelab.api.MemberPromoteRequest;
+import turtlelab.api.MemberRemoveRequest;
 import turtlelab.node.soak.cluster.SoakCluster;
 import turtlelab.node.soak.cluster.SoakMember;
 import turtlelab.node.soak.cluster.SoakViolationException;

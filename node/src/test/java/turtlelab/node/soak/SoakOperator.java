@@ -11,14 +11,14 @@ import static turtlelab.node.soak.SoakCounters.Done.PAUSES;
 import static turtlelab.node.soak.SoakCounters.Done.SNAPSHOTS_RESTORED;
 
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.CompactionRequest;
-import io.etcd.jetcd.api.DefragmentRequest;
-import io.etcd.jetcd.api.RangeRequest;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
+import turtlelab.api.CompactionRequest;
+import turtlelab.api.DefragmentRequest;
+import turtlelab.api.RangeRequest;
 import turtlelab.node.soak.cluster.SoakCluster;
 import turtlelab.node.soak.cluster.SoakMember;
 import turtlelab.node.soak.cluster.SoakViolationException;

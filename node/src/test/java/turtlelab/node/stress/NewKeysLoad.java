@@ -1,11 +1,6 @@
 package turtlelab.node.stress;
 
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.PutRequest;
-import io.etcd.jetcd.api.RangeRequest;
-import io.etcd.jetcd.api.RequestOp;
-import io.etcd.jetcd.api.TxnRequest;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
@@ -14,6 +9,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import turtlelab.api.KVGrpc;
+import turtlelab.api.PutRequest;
+import turtlelab.api.RangeRequest;
+import turtlelab.api.RequestOp;
+import turtlelab.api.TxnRequest;
 import turtlelab.node.base.TimeSource;
 
 /** A load that creates keys, a hundred at a time, until the node rejects them. */

@@ -1,13 +1,6 @@
 package turtlelab.node.stress;
 
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.PutRequest;
-import io.etcd.jetcd.api.RangeRequest;
-import io.etcd.jetcd.api.WatchCreateRequest;
-import io.etcd.jetcd.api.WatchGrpc;
-import io.etcd.jetcd.api.WatchRequest;
-import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCallStreamObserver;
@@ -17,6 +10,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import turtlelab.api.KVGrpc;
+import turtlelab.api.PutRequest;
+import turtlelab.api.RangeRequest;
+import turtlelab.api.WatchCreateRequest;
+import turtlelab.api.WatchGrpc;
+import turtlelab.api.WatchRequest;
+import turtlelab.api.WatchResponse;
 
 /** A load that opens watches on distinct keys over one stream until they are rejected. */
 public final class WatchersLoad implements StressLoad {

@@ -67,7 +67,8 @@ final class FailureDetector {
                 continue;
             }
             var others =
-                    new GatewayCluster(probed.member().clientUrls(), probe.timeout()).activePeers();
+                    new GatewayCluster(probe.config().at(probed.member().clientUrls()))
+                            .activePeers();
             if (others.getOrDefault(suspect.id(), false)) {
                 journal.note(
                         "%s does not answer us, but %s is connected to it: not dead"

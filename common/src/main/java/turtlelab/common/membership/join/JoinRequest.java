@@ -3,6 +3,8 @@ package turtlelab.common.membership.join;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import turtlelab.common.client.ClientConfig;
+import turtlelab.common.client.ClientCredentials;
 
 /**
  * A node's request to join a cluster.
@@ -11,12 +13,18 @@ import java.util.Optional;
  * @param options how it joins
  * @param limits size limits and timeouts
  */
-public record JoinRequest(LocalNode node, Options options, Limits limits) {
+public record JoinRequest(
+        LocalNode node, Options options, Limits limits, ClientCredentials credentials) {
     /** Use the size stored at the discovery URL. */
     public static final int SIZE_FROM_DISCOVERY = -1;
 
     /** No limit to the size. */
     public static final int ANY_SIZE = 0;
+
+    /** The configuration for requests to the members, which are yet to be found. */
+    public ClientConfig client() {
+        return ClientConfig.of(List.of(), limits.probeTimeout()).with(credentials);
+    }
 
     /**
      * The joining node.

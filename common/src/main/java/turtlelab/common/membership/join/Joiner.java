@@ -5,20 +5,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.IoErrors;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.GatewayException;
 import turtlelab.common.client.LivenessProbe;
-import turtlelab.common.client.MemberHttp;
 import turtlelab.common.client.RemoteMember;
 import turtlelab.common.discovery.RegistryException;
 import turtlelab.common.discovery.dns.DnsLookupException;
 import turtlelab.common.membership.join.JoinResult.Kind;
 import turtlelab.common.membership.join.JoinResult.Refused;
 import turtlelab.common.membership.join.MemberSource.Listed;
-import turtlelab.common.tls.Tls;
 
 /**
  * The procedure that decides whether a node bootstraps, resumes or joins a cluster, and adds its
@@ -73,16 +70,16 @@ public final class Joiner {
         var active = scan.active();
         if (active.isEmpty()) {
             return request.node().fresh()
-                    ? new Refused(Kind.DOWN, unreachableMessage(source.description(), listed))
+                    ? new Refused(Kind.DOWN, unreachableMessage(source.description(), scan))
                     : new JoinResult.Resume();
         }
-        return join(new GatewayCluster(active, request.limits().probeTimeout()), size);
+        return join(new GatewayCluster(request.client().at(active)), size);
     }
 
     /** Scans again while some member can be expected to respond soon. */
     private MemberLocator.Scan locate(List<Listed> listed, OptionalInt size)
             throws InterruptedException {
-        var locator = new MemberLocator(request.limits(), journal);
+        var locator = new MemberLocator(request, journal);
         var scan = locator.scan(listed);
         var begin = clock.nanos();
         while (scan.active().isEmpty()
@@ -111,20 +108,15 @@ public final class Joiner {
      * for the others.
      */
     private static boolean clusterExists(MemberLocator.Scan scan, OptionalInt size) {
-        return !scan.active().isEmpty() || (scan.leaderless() && size.isPresent());
+        return !scan.active().isEmpty()
+                || (scan.hasRun() && scan.rejection().isPresent())
+                || (scan.leaderless() && size.isPresent());
     }
 
-    private static String unreachableMessage(String where, List<Listed> listed) {
-        var urls =
-                listed.stream()
-                        .flatMap(
-                                it ->
-                                        Stream.concat(
-                                                it.peerUrls().stream(), it.clientUrls().stream()));
-        var secure = urls.filter(Tls::isHttps).findFirst();
-        return secure.isPresent()
-                ? "no member is reachable without TLS, and %s: %s. A new node cannot join now."
-                        .formatted(secure.get(), MemberHttp.NO_TLS)
+    private static String unreachableMessage(String where, MemberLocator.Scan scan) {
+        return scan.rejection().isPresent()
+                ? "%s. A new node cannot join now: check its certificates and login"
+                        .formatted(scan.rejection().get())
                 : ("Cluster is down. A new node cannot join now. No member found through %s reports"
                                 + " a leader: start the members there")
                         .formatted(where);
@@ -229,6 +221,6 @@ public final class Joiner {
     }
 
     static LivenessProbe probe(JoinRequest request, Clock clock) {
-        return new LivenessProbe(clock, request.limits().probeTimeout());
+        return new LivenessProbe(clock, request.client());
     }
 }

@@ -6,9 +6,9 @@ import java.util.Arrays;
 import java.util.Optional;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.IoErrors;
+import turtlelab.common.client.ClientConfig;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.GatewayException;
-import turtlelab.common.client.PeerPortClient;
 import turtlelab.common.client.RemoteMember;
 
 /** A loop that promotes a learner as soon as the leader considers it caught up. */
@@ -23,19 +23,15 @@ public final class LearnerPromotion {
         this.clock = clock;
     }
 
-    /**
-     * Creates one for a node that has just joined, from its initial cluster.
-     *
-     * @param probe the timeout of each request
-     */
-    public static LearnerPromotion of(JoinResult.Join joined, Duration probe, Clock clock) {
+    /** Creates one for a node that has just joined, from its initial cluster. */
+    public static LearnerPromotion of(JoinResult.Join joined, ClientConfig config, Clock clock) {
         var urls =
                 Arrays.stream(joined.initialCluster().split(",", -1))
                         .map(entry -> entry.substring(entry.indexOf('=') + 1))
-                        .flatMap(peer -> new PeerPortClient(peer, probe).clientUrls().stream())
+                        .flatMap(peer -> config.peerPort(peer).clientUrls().stream())
                         .distinct()
                         .toList();
-        return new LearnerPromotion(new GatewayCluster(urls, probe), clock);
+        return new LearnerPromotion(new GatewayCluster(config.at(urls)), clock);
     }
 
     /** Waits until the member is a voter; returns the reason on timeout. */

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import turtlelab.common.base.RecordingClock;
+import turtlelab.common.client.ClientCredentials;
 
 /** Tests that a dry run changes nothing and predicts what a real join does and prints. */
 class JoinDryRunTest {
@@ -46,7 +47,8 @@ class JoinDryRunTest {
                 new JoinRequest(
                         new JoinRequest.LocalNode(name, urls, stored.isEmpty(), stored),
                         new JoinRequest.Options(strategy, true, dry),
-                        limits);
+                        limits,
+                        ClientCredentials.NONE);
         return new Joiner(source, request, clock, journal).run();
     }
 

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.common.base.RecordingClock;
+import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.membership.join.JoinResult.Kind;
 
 /** One test for each case that elastic-etcd handled incorrectly. */
@@ -51,7 +52,8 @@ class JoinerTest {
                                 name, List.of(cluster.peer(number)), fresh, stored),
                         new JoinRequest.Options(strategy, true, false),
                         new JoinRequest.Limits(
-                                clusterSize, 2379, Duration.ofSeconds(30), Duration.ofSeconds(2)));
+                                clusterSize, 2379, Duration.ofSeconds(30), Duration.ofSeconds(2)),
+                        ClientCredentials.NONE);
         return new Joiner(source, request, clock, journal).run();
     }
 
@@ -278,15 +280,6 @@ class JoinerTest {
         assertThat(refused(join(4, JoinStrategy.PRUNE), Kind.FULL)).contains("full with 3");
         assertThat(refused(join(4, JoinStrategy.REPLACE), Kind.FULL)).contains("no dead member");
         assertThat(cluster.changes).isEmpty();
-    }
-
-    @Test
-    void aClusterThatRequiresTlsIsNotReportedDown() throws InterruptedException {
-        for (int i = 1; i <= 3; i++) {
-            source.with("https://127.3.7.%d:2380".formatted(i));
-        }
-        assertThat(refused(join(4, JoinStrategy.ADD), Kind.DOWN))
-                .contains("https://127.3.7.1:2380: automatic joining works over http:// only");
     }
 
     /** Peer TLS alone does not prevent a join. */

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import turtlelab.common.base.RecordingClock;
+import turtlelab.common.client.ClientCredentials;
 
 /** Tests that members which cannot respond to a joining node yet are not treated as dead. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -43,7 +44,8 @@ class LateMembersTest {
                         new JoinRequest.LocalNode("n" + number, own, true, Optional.empty()),
                         new JoinRequest.Options(JoinStrategy.ADD, true, false),
                         new JoinRequest.Limits(
-                                JoinRequest.ANY_SIZE, 2379, Duration.ofSeconds(30), probe));
+                                JoinRequest.ANY_SIZE, 2379, Duration.ofSeconds(30), probe),
+                        ClientCredentials.NONE);
         return new Joiner(source, request, clock, new JoinJournal()).run();
     }
 

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import turtlelab.common.base.RecordingClock;
+import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.membership.join.FakeHttpCluster.Loss;
 
 /** Tests of replacing a dead leader while members still forward calls to it. */
@@ -92,7 +93,7 @@ class LostCallsTest {
         var limits = new JoinRequest.Limits(3, 2379, Duration.ofSeconds(30), Duration.ofSeconds(2));
         return new Joiner(
                         source,
-                        new JoinRequest(localNode, options, limits),
+                        new JoinRequest(localNode, options, limits, ClientCredentials.NONE),
                         clock,
                         new JoinJournal())
                 .run();

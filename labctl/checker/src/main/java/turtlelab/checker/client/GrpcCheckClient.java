@@ -1,17 +1,5 @@
 package turtlelab.checker.client;
 
-import io.etcd.jetcd.api.HashKVRequest;
-import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.LeaseGrantRequest;
-import io.etcd.jetcd.api.LeaseGrpc;
-import io.etcd.jetcd.api.LeaseKeepAliveRequest;
-import io.etcd.jetcd.api.LeaseRevokeRequest;
-import io.etcd.jetcd.api.MaintenanceGrpc;
-import io.etcd.jetcd.api.ResponseHeader;
-import io.etcd.jetcd.api.StatusRequest;
-import io.etcd.jetcd.api.WatchGrpc;
-import io.etcd.jetcd.api.lock.LockGrpc;
-import io.etcd.jetcd.api.lock.LockRequest;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.Deadline;
@@ -21,7 +9,6 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import java.net.ConnectException;
-import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -29,12 +16,24 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import turtlelab.api.HashKVRequest;
+import turtlelab.api.KVGrpc;
+import turtlelab.api.LeaseGrantRequest;
+import turtlelab.api.LeaseGrpc;
+import turtlelab.api.LeaseKeepAliveRequest;
+import turtlelab.api.LeaseRevokeRequest;
+import turtlelab.api.LockGrpc;
+import turtlelab.api.LockRequest;
+import turtlelab.api.MaintenanceGrpc;
+import turtlelab.api.ResponseHeader;
+import turtlelab.api.StatusRequest;
+import turtlelab.api.WatchGrpc;
 import turtlelab.checker.history.ObservedChange;
 import turtlelab.checker.history.OpReply;
 import turtlelab.checker.history.OpRequest;
-import turtlelab.etcdctl.client.CtlCredentials;
-import turtlelab.etcdctl.client.GrpcChannels;
-import turtlelab.etcdctl.client.LoginInterceptor;
+import turtlelab.common.client.ClientConfig;
+import turtlelab.common.client.grpc.GrpcChannels;
+import turtlelab.common.client.grpc.LoginInterceptor;
 
 /** A client of one member over etcd's v3 gRPC API. */
 public final class GrpcCheckClient implements CheckClient {
@@ -44,23 +43,23 @@ public final class GrpcCheckClient implements CheckClient {
 
     private final String name;
     private final ManagedChannel channel;
-    private final Optional<LoginInterceptor> login;
+    private final ClientConfig config;
     private final PrefixCodec prefix;
-    private final Duration timeout;
 
     /**
-     * Connects on first use.
+     * Connects to the first endpoint on first use. After the timeout, a request's outcome is
+     * unknown.
      *
      * @param prefix the prefix of all keys; ends in a slash
-     * @param timeout the time after which a request's outcome is unknown
      */
-    public GrpcCheckClient(
-            String name, URI url, CtlCredentials credentials, String prefix, Duration timeout) {
+    public GrpcCheckClient(String name, ClientConfig config, String prefix) {
         this.name = name;
+        this.config = config;
         this.prefix = new PrefixCodec(prefix);
-        this.timeout = timeout;
-        login = credentials.login();
-        channel = GrpcChannels.to(url.toString(), credentials).disableRetry().build();
+        channel =
+                GrpcChannels.to(config.endpoints().getFirst(), config.credentials())
+                        .disableRetry()
+                        .build();
     }
 
     @Override
@@ -212,7 +211,7 @@ public final class GrpcCheckClient implements CheckClient {
 
     private <Q, A> A call(MethodDescriptor<Q, A> method, Q request) {
         return authenticated(
-                timeout,
+                config.timeout(),
                 it -> ClientCalls.blockingUnaryCall(it, method, CallOptions.DEFAULT, request));
     }
 
@@ -221,7 +220,7 @@ public final class GrpcCheckClient implements CheckClient {
         var limited =
                 GrpcChannels.withDeadline(
                         channel, Deadline.after(limit.toNanos(), TimeUnit.NANOSECONDS));
-        return login.isPresent() ? login.get().call(limited, call) : call.apply(limited);
+        return LoginInterceptor.callAs(config.credentials(), limited, call);
     }
 
     @Override

@@ -1,16 +1,16 @@
 package turtlelab.checker.client;
 
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.Compare;
-import io.etcd.jetcd.api.DeleteRangeRequest;
-import io.etcd.jetcd.api.Event;
-import io.etcd.jetcd.api.KeyValue;
-import io.etcd.jetcd.api.PutRequest;
-import io.etcd.jetcd.api.RangeRequest;
-import io.etcd.jetcd.api.RangeResponse;
-import io.etcd.jetcd.api.TxnRequest;
-import io.etcd.jetcd.api.WatchRequest;
 import java.util.List;
+import turtlelab.api.Compare;
+import turtlelab.api.DeleteRangeRequest;
+import turtlelab.api.Event;
+import turtlelab.api.KeyValue;
+import turtlelab.api.PutRequest;
+import turtlelab.api.RangeRequest;
+import turtlelab.api.RangeResponse;
+import turtlelab.api.TxnRequest;
+import turtlelab.api.WatchRequest;
 import turtlelab.checker.history.ObservedChange;
 import turtlelab.checker.history.OpReply;
 import turtlelab.checker.history.OpRequest;

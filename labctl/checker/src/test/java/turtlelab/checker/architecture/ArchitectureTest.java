@@ -21,7 +21,7 @@ class ArchitectureTest implements LayeringRules {
 
     @Test
     void onlyMembersKnowTheNetwork() {
-        LAYERS.only(List.of("client"), "io.etcd..", "io.grpc..", "java.net..")
+        LAYERS.only(List.of("client"), "turtlelab.api..", "io.grpc..", "java.net..")
                 .check(LAYERS.classes());
     }
 }

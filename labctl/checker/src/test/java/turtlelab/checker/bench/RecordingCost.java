@@ -1,8 +1,8 @@
 package turtlelab.checker.bench;
 
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -13,7 +13,7 @@ import turtlelab.checker.workload.HistoryRecorder;
 import turtlelab.checker.workload.RecordingPlan;
 import turtlelab.checker.workload.Workload;
 import turtlelab.common.base.Clock;
-import turtlelab.etcdctl.client.CtlCredentials;
+import turtlelab.common.client.ClientConfig;
 
 /**
  * A benchmark of throughput with and without recording, in alternate seconds; watches run in both.
@@ -32,10 +32,8 @@ final class RecordingCost {
                                 it ->
                                         new GrpcCheckClient(
                                                 it,
-                                                URI.create(it),
-                                                CtlCredentials.OPEN,
-                                                "cost/",
-                                                Duration.ofSeconds(5)))
+                                                ClientConfig.of(List.of(it), Duration.ofSeconds(5)),
+                                                "cost/"))
                         .toList();
         var writes = new AtomicBoolean(true);
         var counts = new long[2];

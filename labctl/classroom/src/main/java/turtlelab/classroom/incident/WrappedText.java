@@ -3,12 +3,11 @@ package turtlelab.classroom.incident;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
+import turtlelab.common.text.WordWrap;
 
 /** A builder of word-wrapped terminal lines. A command in backticks stays on one line. */
 public final class WrappedText {
     private static final int MAX_WIDTH = 88;
-    private static final Pattern WORD = Pattern.compile("(?:`[^`]*`|\\S)+");
 
     private final int width;
     private final List<String> lines = new ArrayList<>();
@@ -35,18 +34,7 @@ public final class WrappedText {
 
     /** Adds a paragraph with a prefix and a hanging indent of the same width. */
     public void text(String prefix, String text) {
-        var line = new StringBuilder(prefix);
-        for (var word : WORD.matcher(text).results().map(it -> it.group()).toList()) {
-            boolean isFirst = line.length() == prefix.length();
-            if (!isFirst && line.length() + 1 + word.length() > width) {
-                lines.add(line.toString());
-                line = new StringBuilder(" ".repeat(prefix.length()));
-            } else if (!isFirst) {
-                line.append(' ');
-            }
-            line.append(word);
-        }
-        lines.add(line.toString());
+        lines.addAll(WordWrap.lines(prefix, WordWrap.words(text), width));
     }
 
     public List<String> lines() {

@@ -1,6 +1,10 @@
 package turtlelab.classroom.web;
 
+import io.javalin.Javalin;
+import io.javalin.compression.CompressionStrategy;
+import io.javalin.config.JavalinConfig;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -9,9 +13,17 @@ import java.net.NetworkInterface;
 import java.net.StandardProtocolFamily;
 import java.net.StandardSocketOptions;
 import java.nio.channels.ServerSocketChannel;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.util.VirtualThreads;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /**
  * A listening socket and the host names that it accepts.
@@ -19,11 +31,13 @@ import java.util.Locale;
  * @param hosts the first is the one that is printed
  * @param local whether only this machine can reach it
  */
-record WebListener(ServerSocketChannel channel, List<String> hosts, int port, boolean local) {
+public record WebListener(
+        ServerSocketChannel channel, List<String> hosts, int port, boolean local) {
+    private static final int THREADS = 8;
     private static final int BACKLOG = 256;
     private static final int HTTP_PORT = 80;
 
-    static WebListener open(InetSocketAddress where) throws IOException {
+    public static WebListener open(InetSocketAddress where) throws IOException {
         if (where.isUnresolved()) {
             throw new BindException(
                     where.getHostString() + " is not known: name an address of this machine");
@@ -107,5 +121,46 @@ record WebListener(ServerSocketChannel channel, List<String> hosts, int port, bo
             groups = groups.replaceFirst(":" + "0:".repeat(zeros), "::");
         }
         return "[" + groups.replaceAll("^:(?!:)|(?<!:):$", "") + "]";
+    }
+
+    /** A server for this socket, not yet started. Each request has a virtual thread. */
+    public Javalin javalin(Duration idleTimeout, Consumer<JavalinConfig> routes) {
+        return Javalin.create(
+                config -> {
+                    quiet(config);
+                    config.jetty.addConnector((server, http) -> connect(server, http, idleTimeout));
+                    routes.accept(config);
+                });
+    }
+
+    private static void quiet(JavalinConfig config) {
+        config.startup.showJavalinBanner = false;
+        config.startup.showOldJavalinVersionWarning = false;
+        config.startup.startupWatcherEnabled = false;
+        config.http.compressionStrategy = CompressionStrategy.NONE;
+        // Otherwise Jetty initializes JMX, which takes a quarter of the startup time.
+        System.getProperties().putIfAbsent("org.eclipse.jetty.util.referencesPerCacheLine", "16");
+        var threads = new QueuedThreadPool(THREADS, 2);
+        threads.setName("site");
+        threads.setDaemon(true);
+        threads.setVirtualThreadsExecutor(
+                VirtualThreads.getNamedVirtualThreadsExecutor("site-request-"));
+        config.jetty.threadPool = threads;
+        config.jetty.modifyServer(
+                server ->
+                        server.setErrorHandler(
+                                (_, response, done) -> SecurityHeaders.sendError(response, done)));
+    }
+
+    private ServerConnector connect(Server server, HttpConfiguration http, Duration timeout) {
+        http.setSendServerVersion(false);
+        var connector = new ServerConnector(server, 1, 1, new HttpConnectionFactory(http));
+        connector.setIdleTimeout(timeout.toMillis());
+        try {
+            connector.open(channel);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return connector;
     }
 }

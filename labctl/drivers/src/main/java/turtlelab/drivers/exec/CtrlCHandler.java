@@ -3,6 +3,7 @@ package turtlelab.drivers.exec;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import turtlelab.common.base.ShutdownHook;
 
 /**
  * A Ctrl-C handler that is active until closed. It notifies the user, and the program exits with
@@ -14,12 +15,11 @@ public final class CtrlCHandler implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final CountDownLatch cleanedUp;
-    private final Thread hook;
+    private final ShutdownHook hook;
 
     private CtrlCHandler(CountDownLatch cleanedUp, Runnable action) {
         this.cleanedUp = cleanedUp;
-        hook = Thread.ofPlatform().name("ctrl-c").unstarted(action);
-        Runtime.getRuntime().addShutdownHook(hook);
+        hook = new ShutdownHook(action);
     }
 
     /** On Ctrl-C, exits without waiting for the current work. */
@@ -53,10 +53,6 @@ public final class CtrlCHandler implements AutoCloseable {
     @Override
     public void close() {
         cleanedUp.countDown();
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException _) { // shutdown is already in progress
-            return;
-        }
+        hook.close();
     }
 }

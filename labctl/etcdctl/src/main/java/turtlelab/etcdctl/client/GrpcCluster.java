@@ -19,6 +19,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLHandshakeException;
+import turtlelab.common.client.ClientCredentials;
+import turtlelab.common.client.grpc.GrpcChannels;
+import turtlelab.common.client.grpc.LoginInterceptor;
 
 /**
  * A v3 gRPC client that tries its endpoints in order. A write fails over only if it cannot have
@@ -31,7 +34,7 @@ public final class GrpcCluster implements AutoCloseable {
 
     private EndpointResolver resolver;
     private final GrpcTimeouts timeouts;
-    private final CtlCredentials ctlCredentials;
+    private final ClientCredentials credentials;
     private final Map<String, ManagedChannel> channels = new HashMap<>();
 
     /**
@@ -40,13 +43,13 @@ public final class GrpcCluster implements AutoCloseable {
      * @param endpoints {@code host:port} or URLs
      */
     public GrpcCluster(List<String> endpoints, GrpcTimeouts timeouts) {
-        this(EndpointResolver.fixed(endpoints), timeouts, CtlCredentials.OPEN);
+        this(EndpointResolver.fixed(endpoints), timeouts, ClientCredentials.NONE);
     }
 
     /** A cluster whose endpoints may change. */
     public GrpcCluster(
-            EndpointResolver resolver, GrpcTimeouts timeouts, CtlCredentials ctlCredentials) {
-        this.ctlCredentials = ctlCredentials;
+            EndpointResolver resolver, GrpcTimeouts timeouts, ClientCredentials credentials) {
+        this.credentials = credentials;
         this.resolver = resolver;
         this.timeouts = timeouts;
     }
@@ -55,8 +58,8 @@ public final class GrpcCluster implements AutoCloseable {
         return resolver.known();
     }
 
-    public CtlCredentials access() {
-        return ctlCredentials;
+    public ClientCredentials access() {
+        return credentials;
     }
 
     /** Makes a call that is safe to retry. */
@@ -121,8 +124,7 @@ public final class GrpcCluster implements AutoCloseable {
         try {
             var channel = channels.computeIfAbsent(endpoint, this::open);
             var limited = GrpcChannels.withDeadline(channel, deadline);
-            var login = ctlCredentials.login();
-            return login.isPresent() ? login.get().call(limited, call) : call.apply(limited);
+            return LoginInterceptor.callAs(credentials, limited, call);
         } catch (StatusRuntimeException e) {
             throw new GrpcCallException(endpoint, e.getStatus(), !isNotConnected(e));
         }
@@ -150,7 +152,7 @@ public final class GrpcCluster implements AutoCloseable {
 
     private ManagedChannel open(String endpoint) {
         var builder =
-                GrpcChannels.to(endpoint, ctlCredentials)
+                GrpcChannels.to(endpoint, credentials)
                         .maxInboundMessageSize(Integer.MAX_VALUE)
                         .withOption(
                                 ChannelOption.CONNECT_TIMEOUT_MILLIS,

@@ -1,5 +1,7 @@
 package turtlelab.etcdctl.client;
 
+import turtlelab.common.client.ClientCredentials;
+
 /** A factory for commands that need several clients at once; the caller closes each. */
 public interface GrpcClusterFactory {
 
@@ -10,7 +12,7 @@ public interface GrpcClusterFactory {
     GrpcCluster withoutTimeout();
 
     /** The clients' credentials. */
-    default CtlCredentials ctlCredentials() {
-        return CtlCredentials.OPEN;
+    default ClientCredentials credentials() {
+        return ClientCredentials.NONE;
     }
 }

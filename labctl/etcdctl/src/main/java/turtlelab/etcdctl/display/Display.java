@@ -1,24 +1,25 @@
 package turtlelab.etcdctl.display;
 
 import com.google.protobuf.Message;
-import io.etcd.jetcd.api.AlarmResponse;
-import io.etcd.jetcd.api.DeleteRangeResponse;
-import io.etcd.jetcd.api.LeaseGrantResponse;
-import io.etcd.jetcd.api.LeaseKeepAliveResponse;
-import io.etcd.jetcd.api.LeaseRevokeResponse;
-import io.etcd.jetcd.api.LeaseTimeToLiveResponse;
-import io.etcd.jetcd.api.MemberAddResponse;
-import io.etcd.jetcd.api.MemberListResponse;
-import io.etcd.jetcd.api.MemberPromoteResponse;
-import io.etcd.jetcd.api.MemberRemoveResponse;
-import io.etcd.jetcd.api.MemberUpdateResponse;
-import io.etcd.jetcd.api.MoveLeaderResponse;
-import io.etcd.jetcd.api.PutResponse;
-import io.etcd.jetcd.api.RangeResponse;
-import io.etcd.jetcd.api.ResponseHeader;
-import io.etcd.jetcd.api.TxnResponse;
-import io.etcd.jetcd.api.WatchResponse;
 import java.util.List;
+import turtlelab.api.AlarmResponse;
+import turtlelab.api.AuthStatusResponse;
+import turtlelab.api.DeleteRangeResponse;
+import turtlelab.api.LeaseGrantResponse;
+import turtlelab.api.LeaseKeepAliveResponse;
+import turtlelab.api.LeaseRevokeResponse;
+import turtlelab.api.LeaseTimeToLiveResponse;
+import turtlelab.api.MemberAddResponse;
+import turtlelab.api.MemberListResponse;
+import turtlelab.api.MemberPromoteResponse;
+import turtlelab.api.MemberRemoveResponse;
+import turtlelab.api.MemberUpdateResponse;
+import turtlelab.api.MoveLeaderResponse;
+import turtlelab.api.PutResponse;
+import turtlelab.api.RangeResponse;
+import turtlelab.api.ResponseHeader;
+import turtlelab.api.TxnResponse;
+import turtlelab.api.WatchResponse;
 import turtlelab.etcdctl.flag.CtlException;
 
 /**
@@ -124,7 +125,7 @@ public interface Display {
         throw unsupported();
     }
 
-    default void authStatus(AuthStatusInfo status) {
+    default void authStatus(AuthStatusResponse status) {
         throw unsupported();
     }
 

@@ -1,6 +1,6 @@
 package turtlelab.etcdctl.display;
 
-import io.etcd.jetcd.api.HashKVResponse;
+import turtlelab.api.HashKVResponse;
 
 /** An endpoint's KV hash. */
 public record EndpointHash(String endpoint, HashKVResponse response) {

@@ -1,7 +1,7 @@
 package turtlelab.etcdctl.display;
 
 import java.time.Duration;
-import turtlelab.etcdctl.flag.GoDuration;
+import turtlelab.common.text.GoDuration;
 
 /**
  * Whether an endpoint could commit something.

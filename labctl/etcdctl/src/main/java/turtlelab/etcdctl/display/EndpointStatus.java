@@ -1,7 +1,7 @@
 package turtlelab.etcdctl.display;
 
-import io.etcd.jetcd.api.StatusResponse;
 import java.util.List;
+import turtlelab.api.StatusResponse;
 import turtlelab.etcdctl.format.ByteSize;
 
 /** An endpoint's status response. */

@@ -3,28 +3,29 @@ package turtlelab.etcdctl.display;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.Message;
-import io.etcd.jetcd.api.AlarmResponse;
-import io.etcd.jetcd.api.AuthRoleGetResponse;
-import io.etcd.jetcd.api.AuthRoleListResponse;
-import io.etcd.jetcd.api.AuthUserGetResponse;
-import io.etcd.jetcd.api.AuthUserListResponse;
-import io.etcd.jetcd.api.DeleteRangeResponse;
-import io.etcd.jetcd.api.KeyValue;
-import io.etcd.jetcd.api.LeaseGrantResponse;
-import io.etcd.jetcd.api.LeaseKeepAliveResponse;
-import io.etcd.jetcd.api.LeaseRevokeResponse;
-import io.etcd.jetcd.api.LeaseTimeToLiveResponse;
-import io.etcd.jetcd.api.MemberListResponse;
-import io.etcd.jetcd.api.PutResponse;
-import io.etcd.jetcd.api.RangeResponse;
-import io.etcd.jetcd.api.ResponseHeader;
-import io.etcd.jetcd.api.ResponseOp;
-import io.etcd.jetcd.api.TxnResponse;
-import io.etcd.jetcd.api.WatchResponse;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.stream.Collectors;
-import turtlelab.etcdctl.format.GoText;
+import turtlelab.api.AlarmResponse;
+import turtlelab.api.AuthRoleGetResponse;
+import turtlelab.api.AuthRoleListResponse;
+import turtlelab.api.AuthStatusResponse;
+import turtlelab.api.AuthUserGetResponse;
+import turtlelab.api.AuthUserListResponse;
+import turtlelab.api.DeleteRangeResponse;
+import turtlelab.api.KeyValue;
+import turtlelab.api.LeaseGrantResponse;
+import turtlelab.api.LeaseKeepAliveResponse;
+import turtlelab.api.LeaseRevokeResponse;
+import turtlelab.api.LeaseTimeToLiveResponse;
+import turtlelab.api.MemberListResponse;
+import turtlelab.api.PutResponse;
+import turtlelab.api.RangeResponse;
+import turtlelab.api.ResponseHeader;
+import turtlelab.api.ResponseOp;
+import turtlelab.api.TxnResponse;
+import turtlelab.api.WatchResponse;
+import turtlelab.common.text.GoText;
 
 /** The {@code fields} format: one {@code "Name" : value} line per field. */
 public final class FieldsDisplay implements Display {
@@ -243,9 +244,9 @@ public final class FieldsDisplay implements Display {
     }
 
     @Override
-    public void authStatus(AuthStatusInfo status) {
-        header(status.header());
-        field("Enabled", status.enabled());
-        unsigned("AuthRevision", status.revision());
+    public void authStatus(AuthStatusResponse status) {
+        header(status.getHeader());
+        field("Enabled", status.getEnabled());
+        unsigned("AuthRevision", status.getAuthRevision());
     }
 }

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
-import turtlelab.etcdctl.format.GoText;
+import turtlelab.common.text.GoText;
 
 /**
  * A writer of protobuf messages in the style of Go's encoding/json: plain numbers, base64, zeros

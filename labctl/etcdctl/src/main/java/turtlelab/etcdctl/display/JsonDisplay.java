@@ -1,16 +1,16 @@
 package turtlelab.etcdctl.display;
 
 import com.google.protobuf.Message;
-import io.etcd.jetcd.api.LeaseGrantResponse;
-import io.etcd.jetcd.api.LeaseKeepAliveResponse;
-import io.etcd.jetcd.api.LeaseTimeToLiveResponse;
-import io.etcd.jetcd.api.ResponseHeader;
-import io.etcd.jetcd.api.WatchResponse;
 import java.io.PrintStream;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
-import turtlelab.etcdctl.format.GoText;
+import turtlelab.api.LeaseGrantResponse;
+import turtlelab.api.LeaseKeepAliveResponse;
+import turtlelab.api.LeaseTimeToLiveResponse;
+import turtlelab.api.ResponseHeader;
+import turtlelab.api.WatchResponse;
+import turtlelab.common.text.GoText;
 
 /** The {@code json} format: one line, as Go marshals its structs. */
 public final class JsonDisplay extends MessageDisplay {
@@ -148,12 +148,5 @@ public final class JsonDisplay extends MessageDisplay {
     private static String json(EndpointStatus status) {
         return "{\"Endpoint\":%s,\"Status\":%s}"
                 .formatted(GoText.json(status.endpoint()), GoProtoJson.of(status.status()));
-    }
-
-    @Override
-    public void authStatus(AuthStatusInfo status) {
-        var enabled = status.enabled() ? ",\"enabled\":true" : "";
-        var revision = status.revision() == 0 ? "" : ",\"authRevision\":" + status.revision();
-        out.println("{\"header\":" + GoProtoJson.of(status.header()) + enabled + revision + "}");
     }
 }

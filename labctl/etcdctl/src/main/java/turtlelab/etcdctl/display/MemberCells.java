@@ -1,8 +1,8 @@
 package turtlelab.etcdctl.display;
 
-import io.etcd.jetcd.api.AlarmMember;
-import io.etcd.jetcd.api.Member;
 import java.util.List;
+import turtlelab.api.AlarmMember;
+import turtlelab.api.Member;
 
 /** A member as a row of text. */
 final class MemberCells {

@@ -1,19 +1,20 @@
 package turtlelab.etcdctl.display;
 
 import com.google.protobuf.Message;
-import io.etcd.jetcd.api.AlarmResponse;
-import io.etcd.jetcd.api.DeleteRangeResponse;
-import io.etcd.jetcd.api.LeaseRevokeResponse;
-import io.etcd.jetcd.api.MemberAddResponse;
-import io.etcd.jetcd.api.MemberListResponse;
-import io.etcd.jetcd.api.MemberPromoteResponse;
-import io.etcd.jetcd.api.MemberRemoveResponse;
-import io.etcd.jetcd.api.MemberUpdateResponse;
-import io.etcd.jetcd.api.MoveLeaderResponse;
-import io.etcd.jetcd.api.PutResponse;
-import io.etcd.jetcd.api.RangeResponse;
-import io.etcd.jetcd.api.TxnResponse;
 import java.util.List;
+import turtlelab.api.AlarmResponse;
+import turtlelab.api.AuthStatusResponse;
+import turtlelab.api.DeleteRangeResponse;
+import turtlelab.api.LeaseRevokeResponse;
+import turtlelab.api.MemberAddResponse;
+import turtlelab.api.MemberListResponse;
+import turtlelab.api.MemberPromoteResponse;
+import turtlelab.api.MemberRemoveResponse;
+import turtlelab.api.MemberUpdateResponse;
+import turtlelab.api.MoveLeaderResponse;
+import turtlelab.api.PutResponse;
+import turtlelab.api.RangeResponse;
+import turtlelab.api.TxnResponse;
 
 /** A base for machine-readable formats, which write most responses whole and uniformly. */
 abstract class MessageDisplay implements Display {
@@ -83,6 +84,11 @@ abstract class MessageDisplay implements Display {
 
     @Override
     public void accounts(Message response, List<String> lines) {
+        write(response);
+    }
+
+    @Override
+    public void authStatus(AuthStatusResponse response) {
         write(response);
     }
 }

@@ -1,14 +1,13 @@
 package turtlelab.etcdctl.display;
 
 import com.google.protobuf.Message;
-import com.google.protobuf.UnknownFieldSet;
-import io.etcd.jetcd.api.LeaseGrantResponse;
-import io.etcd.jetcd.api.LeaseKeepAliveResponse;
-import io.etcd.jetcd.api.LeaseTimeToLiveResponse;
-import io.etcd.jetcd.api.ResponseHeader;
-import io.etcd.jetcd.api.WatchResponse;
 import java.io.PrintStream;
 import java.util.List;
+import turtlelab.api.LeaseGrantResponse;
+import turtlelab.api.LeaseKeepAliveResponse;
+import turtlelab.api.LeaseTimeToLiveResponse;
+import turtlelab.api.ResponseHeader;
+import turtlelab.api.WatchResponse;
 
 /**
  * The {@code protobuf} format: each response's bytes, without delimiters. Like etcdctl, it writes
@@ -57,19 +56,5 @@ public final class ProtobufDisplay extends MessageDisplay {
     @Override
     public void leases(ResponseHeader header, List<Long> ids) {
         write(header);
-    }
-
-    @Override
-    public void authStatus(AuthStatusInfo status) {
-        var message = UnknownFieldSet.newBuilder();
-        message.mergeLengthDelimitedField(1, status.header().toByteString());
-        if (status.enabled()) {
-            message.mergeVarintField(2, 1);
-        }
-        if (status.revision() != 0) {
-            message.mergeField(
-                    3, UnknownFieldSet.Field.newBuilder().addVarint(status.revision()).build());
-        }
-        out.writeBytes(message.build().toByteArray());
     }
 }

@@ -2,27 +2,28 @@ package turtlelab.etcdctl.display;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.etcd.jetcd.api.AlarmResponse;
-import io.etcd.jetcd.api.DeleteRangeResponse;
-import io.etcd.jetcd.api.KeyValue;
-import io.etcd.jetcd.api.LeaseGrantResponse;
-import io.etcd.jetcd.api.LeaseKeepAliveResponse;
-import io.etcd.jetcd.api.LeaseRevokeResponse;
-import io.etcd.jetcd.api.LeaseTimeToLiveResponse;
-import io.etcd.jetcd.api.MemberAddResponse;
-import io.etcd.jetcd.api.MemberListResponse;
-import io.etcd.jetcd.api.MemberPromoteResponse;
-import io.etcd.jetcd.api.MemberRemoveResponse;
-import io.etcd.jetcd.api.MemberUpdateResponse;
-import io.etcd.jetcd.api.MoveLeaderResponse;
-import io.etcd.jetcd.api.PutResponse;
-import io.etcd.jetcd.api.RangeResponse;
-import io.etcd.jetcd.api.ResponseHeader;
-import io.etcd.jetcd.api.ResponseOp;
-import io.etcd.jetcd.api.TxnResponse;
-import io.etcd.jetcd.api.WatchResponse;
 import java.io.PrintStream;
 import java.util.List;
+import turtlelab.api.AlarmResponse;
+import turtlelab.api.AuthStatusResponse;
+import turtlelab.api.DeleteRangeResponse;
+import turtlelab.api.KeyValue;
+import turtlelab.api.LeaseGrantResponse;
+import turtlelab.api.LeaseKeepAliveResponse;
+import turtlelab.api.LeaseRevokeResponse;
+import turtlelab.api.LeaseTimeToLiveResponse;
+import turtlelab.api.MemberAddResponse;
+import turtlelab.api.MemberListResponse;
+import turtlelab.api.MemberPromoteResponse;
+import turtlelab.api.MemberRemoveResponse;
+import turtlelab.api.MemberUpdateResponse;
+import turtlelab.api.MoveLeaderResponse;
+import turtlelab.api.PutResponse;
+import turtlelab.api.RangeResponse;
+import turtlelab.api.ResponseHeader;
+import turtlelab.api.ResponseOp;
+import turtlelab.api.TxnResponse;
+import turtlelab.api.WatchResponse;
 import turtlelab.common.base.StdStreams;
 
 /** The {@code simple} format: bare values, one per line. */
@@ -240,10 +241,10 @@ public final class SimpleDisplay implements Display {
     }
 
     @Override
-    public void authStatus(AuthStatusInfo status) {
-        out.println("Authentication Status: " + status.enabled());
-        if (status.revision() != 0) {
-            out.println("AuthRevision: " + status.revision());
+    public void authStatus(AuthStatusResponse status) {
+        out.println("Authentication Status: " + status.getEnabled());
+        if (status.getAuthRevision() != 0) {
+            out.println("AuthRevision: " + status.getAuthRevision());
         }
     }
 }

@@ -1,8 +1,8 @@
 package turtlelab.etcdctl.display;
 
-import io.etcd.jetcd.api.MemberListResponse;
 import java.io.PrintStream;
 import java.util.List;
+import turtlelab.api.MemberListResponse;
 import turtlelab.etcdctl.format.AsciiTable;
 
 /** The {@code table} format, for responses that have rows. */

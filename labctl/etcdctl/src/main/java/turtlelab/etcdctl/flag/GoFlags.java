@@ -2,7 +2,8 @@ package turtlelab.etcdctl.flag;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import turtlelab.common.text.GoDuration;
+import turtlelab.common.text.GoText;
 
 /**
  * A flag parser like the v2 etcdctl's: one dash or two, and short forms are ordinary names. Flags
@@ -75,7 +76,7 @@ public final class GoFlags {
         boolean fits =
                 switch (flag.kind()) {
                     case TEXT, TEXTS -> true;
-                    case SWITCH -> parseBool(value).isPresent();
+                    case SWITCH -> GoText.parseBool(value).isPresent();
                     case NUMBER -> isNumber(value);
                     case DURATION -> GoDuration.parse(value).isPresent();
                 };
@@ -87,15 +88,6 @@ public final class GoFlags {
             throw new GoFlagException(form.formatted(value, flag.name()));
         }
         flags.put(flag, value);
-    }
-
-    /** Parses a Go boolean; empty if invalid. */
-    static Optional<Boolean> parseBool(String arg) {
-        return switch (arg) {
-            case "1", "t", "T", "true", "True", "TRUE" -> Optional.of(true);
-            case "0", "f", "F", "false", "False", "FALSE" -> Optional.of(false);
-            default -> Optional.empty();
-        };
     }
 
     static boolean isNumber(String arg) {

@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import turtlelab.common.text.GoDuration;
+import turtlelab.common.text.GoText;
 
 /** A parsed command line: validated flag values and positional arguments. */
 public final class ParsedFlags {
@@ -63,7 +65,7 @@ public final class ParsedFlags {
     /** Whether a switch is on, with a default. */
     public boolean isOn(String name, boolean otherwise) {
         var value = values.get(name);
-        return value == null ? otherwise : GoFlags.parseBool(value).orElse(otherwise);
+        return value == null ? otherwise : GoText.parseBool(value).orElse(otherwise);
     }
 
     public long number(String name, long otherwise) {

@@ -2,6 +2,8 @@ package turtlelab.etcdctl.flag;
 
 import java.util.Iterator;
 import java.util.List;
+import turtlelab.common.text.GoDuration;
+import turtlelab.common.text.GoText;
 
 /**
  * A flag parser like the v3 etcdctl's pflag: two dashes for names, one for shorthands, which may be
@@ -105,7 +107,7 @@ public final class Pflags {
         return switch (flag.kind()) {
             case TEXT, TEXTS -> "";
             case SWITCH ->
-                    GoFlags.parseBool(value).isPresent()
+                    GoText.parseBool(value).isPresent()
                             ? ""
                             : "strconv.ParseBool: parsing \"" + value + "\": invalid syntax";
             case NUMBER ->

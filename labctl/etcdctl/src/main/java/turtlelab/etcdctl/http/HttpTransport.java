@@ -3,116 +3,101 @@ package turtlelab.etcdctl.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.HttpURLConnection;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
 import javax.net.ssl.SSLHandshakeException;
+import turtlelab.common.base.SocketUrl;
+import turtlelab.common.http.HttpConnection;
+import turtlelab.common.http.SimpleHttp;
 import turtlelab.common.tls.Tls;
 
 /**
- * An HTTP client for one endpoint at a time, without automatic retries.
+ * A sender of v2 requests to one endpoint at a time, with basic authentication and Go's errors.
  *
- * <p>Uses HttpURLConnection, since HttpClient takes half a second longer to load.
- *
- * @param timeout the connect timeout and the read timeout; none unless positive
+ * @param timeout for connecting and for the headers; none unless positive
  * @param credentials {@code user:password}, if required
  */
 public record HttpTransport(Duration timeout, Optional<String> credentials, Tls tls) {
+    private static final int MAX_REDIRECTS = 10;
 
-    private static final int BAD_REQUEST = 400;
-    private static final int UNAUTHORIZED = 401;
-    private static final int NO_LIMIT = 0;
-
-    /** Sends a request to this endpoint. */
+    /** Sends a request and reads the whole response. */
     public V2Reply execute(String endpoint, V2HttpRequest request) throws NoReplyException {
-        if (SocketHttpCall.isNeededFor(endpoint)) {
-            return new SocketHttpCall(this, endpoint).send(request);
-        }
-        var url = URI.create(endpoint + request.path());
-        boolean isConnected = false;
-        HttpURLConnection connection = null;
+        return open(endpoint, request, limit()).reply();
+    }
+
+    /** Sends a request whose body may take indefinitely. */
+    public V2StreamingReply longPoll(String endpoint, V2HttpRequest request)
+            throws NoReplyException, InterruptedException {
         try {
-            connection = open(url, request);
-            connection.connect();
-            isConnected = true;
-            writeBody(connection, request);
-            var reply = reply(connection);
-            boolean isBodyHidden = reply.status() == UNAUTHORIZED && !request.isRetryable();
-            return isBodyHidden ? resend(endpoint, request) : reply;
+            return open(endpoint, request, HttpConnection.UNLIMITED);
         } catch (NoReplyException e) {
+            if (Thread.interrupted()) throw new InterruptedException();
             throw e;
+        }
+    }
+
+    /** A read follows redirects; the password goes only to the endpoint itself. */
+    private V2StreamingReply open(String endpoint, V2HttpRequest request, Duration bodyTimeout)
+            throws NoReplyException {
+        var base = SocketUrl.parse(endpoint).map(it -> "http://" + it.host()).orElse(endpoint);
+        var url = base + request.path();
+        for (int redirects = 0; ; redirects++) {
+            boolean isOwn = url.startsWith(base + "/");
+            var connection = connect(isOwn ? endpoint : url);
+            try {
+                var message =
+                        new SimpleHttp.Request(
+                                request.method().name(), url, request.type(), request.body());
+                var response =
+                        connection.send(message.withToken(isOwn ? authorization() : ""), limit());
+                var location = response.status() / 100 == 3 ? response.header("Location") : "";
+                if (!request.isRetryable()
+                        || redirects == MAX_REDIRECTS
+                        || !(location.startsWith("/")
+                                || location.startsWith(URI.create(url).getScheme() + ":"))) {
+                    var index = response.header("X-Etcd-Index");
+                    return new V2StreamingReply(
+                            response.status(),
+                            index.matches("\\d{1,18}") ? Long.parseLong(index) : 0,
+                            response.body(bodyTimeout));
+                }
+                url = URI.create(url).resolve(location).toString();
+                connection.close();
+            } catch (IOException | IllegalArgumentException e) {
+                connection.close();
+                throw switch (e) {
+                    case SSLHandshakeException rejected -> notConnected(endpoint, rejected);
+                    case SocketTimeoutException _ -> NoReplyException.timedOut(endpoint);
+                    default -> NoReplyException.eof();
+                };
+            }
+        }
+    }
+
+    private HttpConnection connect(String url) throws NoReplyException {
+        try {
+            return HttpConnection.open(url, tls, limit(), limit());
         } catch (IOException e) {
-            if (!isConnected || e instanceof SSLHandshakeException)
-                throw NoReplyException.notConnected(url, e);
-            throw e instanceof SocketTimeoutException
-                    ? NoReplyException.timedOut(endpoint)
-                    : NoReplyException.eof();
-        } finally {
-            if (connection != null) connection.disconnect();
+            throw notConnected(url, e);
         }
     }
 
-    /**
-     * HttpURLConnection hides the body of a 401 response to a write. The write was rejected, so it
-     * is safe to resend with the other client.
-     */
-    private V2Reply resend(String endpoint, V2HttpRequest request) throws NoReplyException {
-        try (var response = new LongPollTransport(this).send(endpoint, request)) {
-            return response.reply();
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw NoReplyException.eof();
-        }
+    private static NoReplyException notConnected(String url, IOException cause) {
+        return SocketUrl.parse(url)
+                .map(it -> NoReplyException.notConnected(it, cause))
+                .orElseGet(() -> NoReplyException.notConnected(URI.create(url), cause));
     }
 
-    private HttpURLConnection open(URI url, V2HttpRequest request) throws IOException {
-        var connection = tls.open(url);
-        int millis = timeout.isPositive() ? (int) Math.max(1, timeout.toMillis()) : NO_LIMIT;
-        connection.setConnectTimeout(millis);
-        connection.setReadTimeout(millis);
-        connection.setUseCaches(false);
-        connection.setInstanceFollowRedirects(request.isRetryable());
-        connection.setRequestMethod(request.method().name());
-        authorization().ifPresent(it -> connection.setRequestProperty("Authorization", it));
-        if (!request.isRetryable()) {
-            connection.setDoOutput(true);
-            if (!request.type().isEmpty()) {
-                connection.setRequestProperty("Content-Type", request.type());
-            }
-            // With a fixed length the JDK does not send it again behind our back.
-            connection.setFixedLengthStreamingMode(request.body().getBytes(UTF_8).length);
-        }
-        return connection;
+    private Duration limit() {
+        return timeout.isPositive() ? timeout : HttpConnection.UNLIMITED;
     }
 
-    Optional<String> authorization() {
-        return credentials.map(
-                it -> "Basic " + Base64.getEncoder().encodeToString(it.getBytes(UTF_8)));
-    }
-
-    private static void writeBody(HttpURLConnection connection, V2HttpRequest request)
-            throws IOException {
-        if (!request.isRetryable()) {
-            try (var out = connection.getOutputStream()) {
-                out.write(request.body().getBytes(UTF_8));
-            }
-        }
-    }
-
-    private static V2Reply reply(HttpURLConnection connection) throws IOException {
-        int status = connection.getResponseCode();
-        try (var body =
-                status < BAD_REQUEST ? connection.getInputStream() : connection.getErrorStream()) {
-            var text = body == null ? "" : text(body);
-            return new V2Reply(status, text, connection.getHeaderFieldLong("X-Etcd-Index", 0));
-        }
-    }
-
-    private static String text(InputStream body) throws IOException {
-        return new String(body.readAllBytes(), UTF_8);
+    private String authorization() {
+        return credentials
+                .map(it -> "Basic " + Base64.getEncoder().encodeToString(it.getBytes(UTF_8)))
+                .orElse("");
     }
 }

@@ -7,8 +7,6 @@ import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.UnknownHostException;
-import java.net.http.HttpTimeoutException;
-import java.nio.channels.UnresolvedAddressException;
 import java.util.Locale;
 import turtlelab.common.base.SocketUrl;
 import turtlelab.common.base.UrlAuthority;
@@ -44,10 +42,7 @@ public final class NoReplyException extends IOException {
         return switch (e) {
             case UnknownHostException _ -> noSuchHost(url);
             case SocketTimeoutException _ -> place + "i/o timeout";
-            case HttpTimeoutException _ -> place + "i/o timeout";
             case NoRouteToHostException _ -> place + "connect: no route to host";
-            case ConnectException _ when e.getCause() instanceof UnresolvedAddressException ->
-                    noSuchHost(url);
             case ConnectException _ -> place + "connect: connection refused";
             default -> TlsErrors.describe(e).orElse(place + e.getMessage());
         };

@@ -4,6 +4,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import turtlelab.common.base.ShutdownHook;
 import turtlelab.etcdctl.client.GrpcCallException;
 import turtlelab.etcdctl.flag.CtlException;
 
@@ -31,9 +32,7 @@ public final class GracefulExit {
     public static void run(PrintStream err, Body body)
             throws GrpcCallException, InterruptedException {
         var end = new GracefulExit();
-        var hook = Thread.ofPlatform().name("graceful-exit").unstarted(end::interrupt);
-        Runtime.getRuntime().addShutdownHook(hook);
-        try {
+        try (var _ = new ShutdownHook(end::interrupt)) {
             body.run();
             end.finish(0);
         } catch (CtlException e) {
@@ -42,10 +41,6 @@ public final class GracefulExit {
             }
             end.finish(e.exitCode());
             throw e;
-        } finally {
-            if (!end.isSignalled) {
-                Runtime.getRuntime().removeShutdownHook(hook);
-            }
         }
     }
 

@@ -1,21 +1,18 @@
 package turtlelab.etcdctl.v3;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.UnknownFieldSet;
-import io.etcd.jetcd.api.Compare;
-import io.etcd.jetcd.api.Compare.CompareResult;
-import io.etcd.jetcd.api.Compare.CompareTarget;
 import java.util.regex.Pattern;
+import turtlelab.api.Compare;
+import turtlelab.api.Compare.CompareResult;
+import turtlelab.api.Compare.CompareTarget;
+import turtlelab.common.text.GoText;
 import turtlelab.etcdctl.flag.CtlException;
 import turtlelab.etcdctl.flag.GoFlagException;
 import turtlelab.etcdctl.flag.HexId;
-import turtlelab.etcdctl.format.GoText;
 
 /** One compare of a transaction: {@code mod("key") > "0"}. */
 final class CompareLine {
 
-    private static final int LEASE_TARGET = 4;
-    private static final int LEASE_FIELD = 8;
     private static final Pattern LINE =
             Pattern.compile(
                     "\\s*\"((?:[^\"\\\\]|\\\\.)*)\"\\)\\s*(\\S+)\\s*\"((?:[^\"\\\\]|\\\\.)*)\".*");
@@ -76,15 +73,9 @@ final class CompareLine {
                     compare.setTarget(CompareTarget.MOD).setModRevision(Long.parseLong(value));
             case "val", "value" ->
                     compare.setTarget(CompareTarget.VALUE).setValue(ByteString.copyFromUtf8(value));
-            case "lease" -> compare.setTargetValue(LEASE_TARGET).setUnknownFields(lease(value));
+            case "lease" -> compare.setTarget(CompareTarget.LEASE).setLease(HexId.signed(value));
             default -> throw malformed(line + " (unknown target " + target + ")");
         }
-    }
-
-    /** The library's message does not know this field yet. */
-    private static UnknownFieldSet lease(String id) {
-        var field = UnknownFieldSet.Field.newBuilder().addVarint(HexId.signed(id)).build();
-        return UnknownFieldSet.newBuilder().addField(LEASE_FIELD, field).build();
     }
 
     private static CtlException malformed(String what) {

@@ -1,12 +1,12 @@
 package turtlelab.etcdctl.v3;
 
-import io.etcd.jetcd.api.MaintenanceGrpc;
-import io.etcd.jetcd.api.StatusRequest;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import turtlelab.api.MaintenanceGrpc;
+import turtlelab.api.StatusRequest;
 import turtlelab.common.tls.TlsErrors;
 import turtlelab.etcdctl.client.EndpointResolver;
 import turtlelab.etcdctl.client.GrpcCallException;

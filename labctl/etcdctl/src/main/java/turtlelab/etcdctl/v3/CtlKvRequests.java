@@ -1,15 +1,15 @@
 package turtlelab.etcdctl.v3;
 
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.DeleteRangeRequest;
-import io.etcd.jetcd.api.PutRequest;
-import io.etcd.jetcd.api.RangeRequest;
-import io.etcd.jetcd.api.RangeRequest.SortOrder;
-import io.etcd.jetcd.api.RangeRequest.SortTarget;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Locale;
+import turtlelab.api.DeleteRangeRequest;
+import turtlelab.api.PutRequest;
+import turtlelab.api.RangeRequest;
+import turtlelab.api.RangeRequest.SortOrder;
+import turtlelab.api.RangeRequest.SortTarget;
 import turtlelab.etcdctl.flag.CtlException;
 import turtlelab.etcdctl.flag.GoFlagException;
 import turtlelab.etcdctl.flag.HexId;

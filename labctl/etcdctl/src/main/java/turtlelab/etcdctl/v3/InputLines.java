@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import turtlelab.etcdctl.format.GoText;
+import turtlelab.common.text.GoText;
 
 /** A reader and tokenizer for the lines of an interactive command. */
 public final class InputLines {

@@ -1,11 +1,11 @@
 package turtlelab.etcdctl.v3;
 
-import io.etcd.jetcd.api.Compare;
-import io.etcd.jetcd.api.RequestOp;
-import io.etcd.jetcd.api.TxnRequest;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import turtlelab.api.Compare;
+import turtlelab.api.RequestOp;
+import turtlelab.api.TxnRequest;
 import turtlelab.common.base.StdStreams;
 import turtlelab.etcdctl.flag.CtlException;
 import turtlelab.etcdctl.flag.GoFlagException;

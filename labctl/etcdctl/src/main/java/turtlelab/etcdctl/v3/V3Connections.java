@@ -4,7 +4,8 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import turtlelab.common.base.SocketUrl;
-import turtlelab.etcdctl.client.CtlCredentials;
+import turtlelab.common.client.ClientCredentials;
+import turtlelab.common.client.grpc.LoginInterceptor;
 import turtlelab.etcdctl.client.EndpointResolver;
 import turtlelab.etcdctl.client.GrpcCallException;
 import turtlelab.etcdctl.client.GrpcCluster;
@@ -17,7 +18,7 @@ import turtlelab.etcdctl.http.SrvDiscoveryFlags;
 
 /** A client factory with the endpoints and timeouts of a command line. */
 record V3Connections(
-        EndpointResolver resolver, GrpcTimeouts timeouts, CtlCredentials ctlCredentials)
+        EndpointResolver resolver, GrpcTimeouts timeouts, ClientCredentials credentials)
         implements GrpcClusterFactory {
 
     private static final GrpcTimeouts DEFAULTS =
@@ -42,7 +43,7 @@ record V3Connections(
                         flags.duration(V3Flags.KEEPALIVE_TIME, DEFAULTS.keepalive()),
                         flags.duration(V3Flags.KEEPALIVE_TIMEOUT, DEFAULTS.keepaliveTimeout()));
         var resolver = new EndpointResolver(endpoints, () -> resolveAgain(flags, endpoints));
-        return new V3Connections(resolver, timeouts, CtlCredentials.OPEN).checked();
+        return new V3Connections(resolver, timeouts, ClientCredentials.NONE).checked();
     }
 
     /** Ignores surrounding spaces, empty items and paths. */
@@ -72,15 +73,15 @@ record V3Connections(
         return resolver.known();
     }
 
-    V3Connections with(CtlCredentials other) {
+    V3Connections with(ClientCredentials other) {
         return new V3Connections(resolver, timeouts, other);
     }
 
     /** As in etcdctl a login is a part of connecting, and fails as that does. */
     void logIn(GrpcCluster cluster) {
         try {
-            if (ctlCredentials.login().isPresent()) {
-                cluster.read(ctlCredentials.login().get()::renew);
+            if (credentials.login().isPresent()) {
+                cluster.read(new LoginInterceptor(credentials.login().get())::renew);
             }
         } catch (GrpcCallException e) {
             throw new CtlException(
@@ -90,8 +91,7 @@ record V3Connections(
 
     /** Returns a factory with the same timeouts for another cluster. */
     V3Connections to(String endpoint) {
-        return new V3Connections(
-                        EndpointResolver.fixed(List.of(endpoint)), timeouts, ctlCredentials)
+        return new V3Connections(EndpointResolver.fixed(List.of(endpoint)), timeouts, credentials)
                 .checked();
     }
 
@@ -110,16 +110,16 @@ record V3Connections(
 
     @Override
     public GrpcCluster withTimeout() {
-        return new GrpcCluster(resolver, timeouts, ctlCredentials);
+        return new GrpcCluster(resolver, timeouts, credentials);
     }
 
     /** Creates a client for some of the endpoints. */
     GrpcCluster withTimeout(List<String> some) {
-        return new GrpcCluster(EndpointResolver.fixed(some), timeouts, ctlCredentials);
+        return new GrpcCluster(EndpointResolver.fixed(some), timeouts, credentials);
     }
 
     @Override
     public GrpcCluster withoutTimeout() {
-        return new GrpcCluster(resolver, timeouts.withCall(FOR_EVER), ctlCredentials);
+        return new GrpcCluster(resolver, timeouts.withCall(FOR_EVER), credentials);
     }
 }

@@ -1,8 +1,8 @@
 package turtlelab.etcdctl.v3;
 
-import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.RangeResponse;
-import io.etcd.jetcd.api.TxnRequest;
+import turtlelab.api.KVGrpc;
+import turtlelab.api.RangeResponse;
+import turtlelab.api.TxnRequest;
 import turtlelab.common.base.StdStreams;
 import turtlelab.etcdctl.client.GrpcCallException;
 import turtlelab.etcdctl.client.GrpcCluster;

@@ -1,18 +1,19 @@
 package turtlelab.etcdctl.v3;
 
-import io.etcd.jetcd.api.ClusterGrpc;
-import io.etcd.jetcd.api.ClusterGrpc.ClusterBlockingStub;
-import io.etcd.jetcd.api.Member;
-import io.etcd.jetcd.api.MemberAddRequest;
-import io.etcd.jetcd.api.MemberAddResponse;
-import io.etcd.jetcd.api.MemberListRequest;
-import io.etcd.jetcd.api.MemberPromoteRequest;
-import io.etcd.jetcd.api.MemberRemoveRequest;
-import io.etcd.jetcd.api.MemberUpdateRequest;
 import io.grpc.Channel;
 import java.util.List;
 import java.util.stream.Collectors;
+import turtlelab.api.ClusterGrpc;
+import turtlelab.api.ClusterGrpc.ClusterBlockingStub;
+import turtlelab.api.Member;
+import turtlelab.api.MemberAddRequest;
+import turtlelab.api.MemberAddResponse;
+import turtlelab.api.MemberListRequest;
+import turtlelab.api.MemberPromoteRequest;
+import turtlelab.api.MemberRemoveRequest;
+import turtlelab.api.MemberUpdateRequest;
 import turtlelab.common.base.StdStreams;
+import turtlelab.common.text.GoText;
 import turtlelab.etcdctl.client.GrpcCallException;
 import turtlelab.etcdctl.client.GrpcCluster;
 import turtlelab.etcdctl.context.MemberAddGuard;
@@ -21,7 +22,6 @@ import turtlelab.etcdctl.flag.CtlException;
 import turtlelab.etcdctl.flag.GoFlagException;
 import turtlelab.etcdctl.flag.HexId;
 import turtlelab.etcdctl.flag.ParsedFlags;
-import turtlelab.etcdctl.format.GoText;
 
 /** {@code member list|add|remove|update|promote}. */
 final class V3MemberCommands {

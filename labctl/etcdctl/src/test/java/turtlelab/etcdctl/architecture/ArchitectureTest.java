@@ -22,7 +22,7 @@ class ArchitectureTest implements LayeringRules {
 
     @Test
     void version2SpeaksHttpAlone() {
-        LAYERS.only(List.of("v3", "display", "client"), "io.etcd..", "io.grpc..")
+        LAYERS.only(List.of("v3", "display", "client"), "turtlelab.api..", "io.grpc..")
                 .check(LAYERS.classes());
     }
 }

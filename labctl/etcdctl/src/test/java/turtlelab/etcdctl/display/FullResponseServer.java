@@ -3,13 +3,6 @@ package turtlelab.etcdctl.display;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import io.etcd.jetcd.api.AuthGrpc;
-import io.etcd.jetcd.api.ClusterGrpc;
-import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.LeaseGrpc;
-import io.etcd.jetcd.api.MaintenanceGrpc;
-import io.etcd.jetcd.api.WatchGrpc;
-import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Server;
@@ -22,6 +15,13 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import turtlelab.api.AuthGrpc;
+import turtlelab.api.ClusterGrpc;
+import turtlelab.api.KVGrpc;
+import turtlelab.api.LeaseGrpc;
+import turtlelab.api.MaintenanceGrpc;
+import turtlelab.api.WatchGrpc;
+import turtlelab.api.WatchResponse;
 
 /** A fake member that returns a fixed response to each call, with every field set. */
 final class FullResponseServer implements AutoCloseable {

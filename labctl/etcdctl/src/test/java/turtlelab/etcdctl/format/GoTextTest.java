@@ -3,6 +3,7 @@ package turtlelab.etcdctl.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import turtlelab.common.text.GoText;
 
 class GoTextTest {
 

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import turtlelab.etcdctl.client.CtlCredentials;
-import turtlelab.etcdctl.client.GrpcChannels;
+import turtlelab.common.client.ClientCredentials;
+import turtlelab.common.client.grpc.GrpcChannels;
 
 /** A few gRPC connections, spread over nodes in the order given. */
 public final class BenchConnections implements AutoCloseable {
@@ -23,17 +23,16 @@ public final class BenchConnections implements AutoCloseable {
     /** Opens connections to the URLs, round-robin. */
     public static BenchConnections open(BenchTargets targets, int count) {
         var clientUrls = targets.urls();
-        var ctlCredentials = new CtlCredentials(targets.tls(), false, Optional.empty());
+        var credentials = ClientCredentials.of(targets.tls(), Optional.empty());
         var channels = new ArrayList<ManagedChannel>();
         for (int i = 0; i < count; i++) {
-            channels.add(
-                    channel(URI.create(clientUrls.get(i % clientUrls.size())), ctlCredentials));
+            channels.add(channel(URI.create(clientUrls.get(i % clientUrls.size())), credentials));
         }
         return new BenchConnections(channels);
     }
 
-    private static ManagedChannel channel(URI url, CtlCredentials ctlCredentials) {
-        return GrpcChannels.to(url.toString(), ctlCredentials).build();
+    private static ManagedChannel channel(URI url, ClientCredentials credentials) {
+        return GrpcChannels.to(url.toString(), credentials).build();
     }
 
     /** The connection of the n-th client. */

@@ -1,61 +1,21 @@
 package turtlelab.labctl.bench.workload;
 
-import java.util.concurrent.atomic.AtomicLongArray;
+import org.HdrHistogram.ConcurrentHistogram;
 
-/**
- * A latency histogram with logarithmic buckets: at most 3 % error, in constant memory. Thread-safe.
- */
+/** A latency histogram with at most 1 % error. Thread-safe. */
 final class BenchHistogram {
+    private final ConcurrentHistogram nanos = new ConcurrentHistogram(2);
 
-    /** Buckets between a power of two and the next. */
-    private static final int STEPS = 32;
-
-    private static final int STEP_BITS = 5;
-
-    private final AtomicLongArray counts = new AtomicLongArray(64 * STEPS);
-
-    void add(long nanos) {
-        counts.incrementAndGet(bucket(Math.max(0, nanos)));
+    void add(long latency) {
+        nanos.recordValue(Math.max(0, latency));
     }
 
     long count() {
-        long sum = 0;
-        for (int i = 0; i < counts.length(); i++) {
-            sum += counts.get(i);
-        }
-        return sum;
+        return nanos.getTotalCount();
     }
 
-    /**
-     * The latency at this quantile, in nanoseconds; 0 if the histogram is empty.
-     *
-     * @param fraction between 0 and 1: 0.5 is the median
-     */
+    /** The latency in nanoseconds at a quantile between 0 and 1; 0 if the histogram is empty. */
     long quantile(double fraction) {
-        long rank = (long) Math.ceil(count() * fraction);
-        long seen = 0;
-        for (int i = 0; i < counts.length(); i++) {
-            seen += counts.get(i);
-            if (seen >= rank && seen > 0) {
-                return lowerBound(i);
-            }
-        }
-        return 0;
-    }
-
-    private static int bucket(long nanos) {
-        if (nanos < STEPS) {
-            return (int) nanos;
-        }
-        int shift = 63 - Long.numberOfLeadingZeros(nanos) - STEP_BITS;
-        return (shift + 1) * STEPS + (int) (nanos >> shift) - STEPS;
-    }
-
-    private static long lowerBound(int bucket) {
-        if (bucket < STEPS) {
-            return bucket;
-        }
-        int shift = bucket / STEPS - 1;
-        return (long) (bucket % STEPS + STEPS) << shift;
+        return nanos.lowestEquivalentValue(nanos.getValueAtPercentile(fraction * 100));
     }
 }

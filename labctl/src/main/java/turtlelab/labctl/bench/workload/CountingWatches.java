@@ -1,9 +1,6 @@
 package turtlelab.labctl.bench.workload;
 
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.WatchCreateRequest;
-import io.etcd.jetcd.api.WatchGrpc;
-import io.etcd.jetcd.api.WatchRequest;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
@@ -15,6 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import turtlelab.api.WatchCreateRequest;
+import turtlelab.api.WatchGrpc;
+import turtlelab.api.WatchRequest;
 
 /**
  * A set of watches of one key on a few streams. Responses are counted but not parsed, which would

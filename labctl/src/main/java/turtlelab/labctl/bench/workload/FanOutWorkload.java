@@ -1,10 +1,10 @@
 package turtlelab.labctl.bench.workload;
 
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.PutRequest;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import turtlelab.api.KVGrpc;
+import turtlelab.api.PutRequest;
 
 /**
  * A workload with many watches of one key on the leader. The key is rewritten once all watches have

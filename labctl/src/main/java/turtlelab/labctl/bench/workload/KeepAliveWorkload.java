@@ -1,9 +1,5 @@
 package turtlelab.labctl.bench.workload;
 
-import io.etcd.jetcd.api.LeaseGrantRequest;
-import io.etcd.jetcd.api.LeaseGrpc;
-import io.etcd.jetcd.api.LeaseKeepAliveRequest;
-import io.etcd.jetcd.api.LeaseKeepAliveResponse;
 import io.grpc.Channel;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
@@ -11,6 +7,10 @@ import java.util.Arrays;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import turtlelab.api.LeaseGrantRequest;
+import turtlelab.api.LeaseGrpc;
+import turtlelab.api.LeaseKeepAliveRequest;
+import turtlelab.api.LeaseKeepAliveResponse;
 
 /** A closed-loop keepalive workload in which each client has its own lease and stream. */
 public record KeepAliveWorkload(int clients) implements BenchWorkload {

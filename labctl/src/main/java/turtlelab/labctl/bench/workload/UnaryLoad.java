@@ -2,12 +2,12 @@ package turtlelab.labctl.bench.workload;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
-import io.etcd.jetcd.api.Compare;
-import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.PutRequest;
-import io.etcd.jetcd.api.RangeRequest;
-import io.etcd.jetcd.api.TxnRequest;
 import io.grpc.MethodDescriptor;
+import turtlelab.api.Compare;
+import turtlelab.api.KVGrpc;
+import turtlelab.api.PutRequest;
+import turtlelab.api.RangeRequest;
+import turtlelab.api.TxnRequest;
 
 /** A pattern of unary calls for closed-loop clients. */
 public sealed interface UnaryLoad {

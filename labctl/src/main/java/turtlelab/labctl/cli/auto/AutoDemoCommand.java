@@ -7,6 +7,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import turtlelab.common.base.ShutdownHook;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.auto.AutoClusterDemo;
@@ -60,10 +61,9 @@ final class AutoDemoCommand implements Callable<Integer> {
             var folder = Files.createTempDirectory("labctl-auto-demo");
             try (var demo =
                     new AutoClusterDemo(address, program, folder, hostContext.time(), run::print)) {
-                var hook = new Thread(() -> stop(demo), "demo-end");
-                Runtime.getRuntime().addShutdownHook(hook);
-                runDemo(demo);
-                Runtime.getRuntime().removeShutdownHook(hook);
+                try (var _ = new ShutdownHook(() -> stop(demo))) {
+                    runDemo(demo);
+                }
             }
             FileTree.remove(folder); // a failed demo keeps its logs, and has printed their path
         } catch (IOException e) {

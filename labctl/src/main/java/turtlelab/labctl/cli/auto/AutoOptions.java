@@ -24,6 +24,7 @@ final class AutoOptions {
     AutoClusterClient cluster(LabOptions lab) {
         var urls = endpoints.orThoseOf(lab);
         return new AutoClusterClient(
-                urls.isEmpty() ? List.of(FIRST_HOST.formatted(lab.session().host())) : urls);
+                urls.isEmpty() ? List.of(FIRST_HOST.formatted(lab.session().host())) : urls,
+                EndpointsOption.credentialsFor(urls, lab::find, lab.session().environment()));
     }
 }

@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.common.base.IoErrors;
-import turtlelab.common.base.SimpleHttp;
+import turtlelab.common.http.SimpleHttp;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.OptionValues;

@@ -3,10 +3,11 @@ package turtlelab.labctl.cli.lesson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import turtlelab.common.text.WordWrap;
 
 /** A formatter that wraps lesson Markdown for a terminal, but never inside a command. */
 record MarkdownWrapper(int width) {
-    private static final Pattern WORD = Pattern.compile("(?:`[^`]*`|\\S)+");
+
     private static final Pattern ITEM = Pattern.compile("(?s)([*-]|[0-9]+\\.) (.*)");
     private static final Pattern COMMAND = Pattern.compile("`([^`]*)`");
 
@@ -37,18 +38,9 @@ record MarkdownWrapper(int width) {
 
     /** Wraps the text after the prefix, with a hanging indent. */
     List<String> wrapped(String prefix, String text) {
-        var lines = new ArrayList<String>();
-        var line = new StringBuilder(prefix);
-        for (var found : WORD.matcher(text.replace('\n', ' ')).results().toList()) {
-            var word =
-                    found.group().contains("`") ? found.group() : found.group().replace("**", "");
-            if (line.length() > prefix.length() && line.length() + 1 + word.length() > width) {
-                lines.add(line.toString());
-                line = new StringBuilder(" ".repeat(prefix.length()));
-            }
-            line.append(line.length() > prefix.length() ? " " : "").append(word);
-        }
-        lines.add(line.toString());
-        return lines;
+        var words =
+                WordWrap.words(text.replace('\n', ' ')).stream()
+                        .map(it -> it.contains("`") ? it : it.replace("**", ""));
+        return WordWrap.lines(prefix, words.toList(), width);
     }
 }

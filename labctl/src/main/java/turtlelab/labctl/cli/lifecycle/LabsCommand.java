@@ -75,8 +75,8 @@ public final class LabsCommand implements Callable<Integer> {
     }
 
     private static List<String> serving(List<String> urls) throws InterruptedException {
-        var http = NodeClient.transport();
-        var responses = InParallel.map(urls, url -> new NodeClient(http, url, TIMEOUT).health());
+
+        var responses = InParallel.map(urls, url -> new NodeClient(url, TIMEOUT).health());
         return IntStream.range(0, urls.size())
                 .filter(i -> responses.get(i) instanceof NodeResult.Success)
                 .mapToObj(urls::get)

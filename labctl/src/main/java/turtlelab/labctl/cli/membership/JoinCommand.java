@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.common.base.Clock;
-import turtlelab.common.client.MemberHttp;
+import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.discovery.DiscoveryUrl;
 import turtlelab.common.discovery.V2DiscoveryRegistry;
 import turtlelab.common.discovery.dns.Dns;
@@ -25,9 +25,11 @@ import turtlelab.common.membership.join.Joiner;
 import turtlelab.common.membership.join.LearnerPromotion;
 import turtlelab.common.membership.join.MemberSource;
 import turtlelab.common.membership.join.MemberSources;
-import turtlelab.common.tls.Tls;
+import turtlelab.common.tls.TlsFiles;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.cli.support.EndpointsOption;
 import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.join.DataDirProbe;
@@ -125,7 +127,7 @@ public final class JoinCommand implements Callable<Integer> {
         out.print(output.print(JoinSettings.of(settings), export));
         out.flush();
         if (wait.isPresent() && result instanceof JoinResult.Join joined && !dryRun) {
-            promote(joined, OptionValues.duration("--wait", wait.get()));
+            promote(joined, request, OptionValues.duration("--wait", wait.get()));
         }
         return ExitCodes.OK;
     }
@@ -143,9 +145,6 @@ public final class JoinCommand implements Callable<Integer> {
         require(
                 flags.methodCount() <= 1,
                 "--discovery, --discovery-srv, --seeds: give one of them");
-        flags.seeds.stream()
-                .filter(Tls::isHttps)
-                .forEach(it -> require(false, "--seeds " + it + ": " + MemberHttp.NO_TLS));
         var output =
                 JoinOutputFormat.parse(form)
                         .orElseThrow(() -> OptionValues.invalid(JoinOutputFormat.invalid(form)));
@@ -195,7 +194,24 @@ public final class JoinCommand implements Callable<Integer> {
                         size,
                         port,
                         OptionValues.duration("--dead-after", deadAfter),
-                        PROBE_TIMEOUT));
+                        PROBE_TIMEOUT),
+                credentials(environment));
+    }
+
+    /** The joining node's own variables override the certificate for the peer ports. */
+    private ClientCredentials credentials(Map<String, String> environment) {
+        var client =
+                EndpointsOption.credentialsFor(
+                        flags.seeds, () -> LabOptions.findIn(run.session()), environment);
+        var peer =
+                new TlsFiles(
+                        environment.getOrDefault("ETCD_PEER_CERT_FILE", ""),
+                        environment.getOrDefault("ETCD_PEER_KEY_FILE", ""),
+                        environment.getOrDefault("ETCD_PEER_TRUSTED_CA_FILE", ""));
+        return peer.equals(TlsFiles.NONE)
+                ? client
+                : new ClientCredentials(
+                        client.tls(), peer.read(), client.prefersTls(), client.login());
     }
 
     private static int number(
@@ -267,9 +283,11 @@ public final class JoinCommand implements Callable<Integer> {
         };
     }
 
-    private void promote(JoinResult.Join joined, Duration limit) throws InterruptedException {
+    private void promote(JoinResult.Join joined, JoinRequest request, Duration limit)
+            throws InterruptedException {
         var why =
-                LearnerPromotion.of(joined, PROBE_TIMEOUT, Clock.SYSTEM).await(joined.id(), limit);
+                LearnerPromotion.of(joined, request.client(), Clock.SYSTEM)
+                        .await(joined.id(), limit);
         if (why.isPresent()) {
             throw new LabException(
                     LabException.Kind.UNAVAILABLE,

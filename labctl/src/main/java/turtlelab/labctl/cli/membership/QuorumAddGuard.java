@@ -6,13 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import turtlelab.common.base.Clock;
-import turtlelab.common.client.ClientCredentials;
+import turtlelab.common.client.ClientConfig;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.GatewayException;
 import turtlelab.common.client.LivenessProbe;
 import turtlelab.common.client.MembershipStatus;
 import turtlelab.common.quorum.QuorumVerdict;
-import turtlelab.common.tls.Tls;
 import turtlelab.etcdctl.context.MemberAddGuard;
 import turtlelab.labctl.quorum.QuorumWhatIf;
 
@@ -20,20 +19,19 @@ import turtlelab.labctl.quorum.QuorumWhatIf;
  * A quorum guard for {@code labctl ctl member add} that probes every member first. If the member
  * list is unavailable it allows the request, since the cluster's own error explains more.
  */
-public record QuorumAddGuard(Supplier<ClientCredentials> credentials) implements MemberAddGuard {
+public record QuorumAddGuard(Supplier<Optional<ClientConfig>> lab) implements MemberAddGuard {
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
     @Override
     public Decision beforeAdding(List<String> endpoints, boolean learner)
             throws InterruptedException {
-        var login = credentials.get();
-        var scheme = login.tls().equals(Tls.NONE) ? "http://" : "https://";
-        var urls = endpoints.stream().map(it -> it.contains("://") ? it : scheme + it).toList();
+        var config =
+                lab.get()
+                        .map(it -> it.at(endpoints).withTimeout(PROBE_TIMEOUT))
+                        .orElse(ClientConfig.of(endpoints, PROBE_TIMEOUT));
         try {
-            var cluster = new GatewayCluster(urls, PROBE_TIMEOUT, login);
-            var status =
-                    MembershipStatus.of(
-                            cluster, new LivenessProbe(Clock.SYSTEM, PROBE_TIMEOUT, login));
+            var cluster = new GatewayCluster(config);
+            var status = MembershipStatus.of(cluster, new LivenessProbe(Clock.SYSTEM, config));
             return toResult(new QuorumWhatIf(status).adding(learner));
         } catch (GatewayException e) {
             return new Decision(

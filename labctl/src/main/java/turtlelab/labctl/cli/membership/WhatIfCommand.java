@@ -127,12 +127,9 @@ public final class WhatIfCommand implements Callable<Integer> {
     }
 
     private static MembershipStatus clusterStatus(LiveLab lab) throws InterruptedException {
-        var credentials = lab.credentials();
-        var cluster =
-                new GatewayCluster(List.of(lab.endpoints().split(",")), PROBE_TIMEOUT, credentials);
+        var cluster = new GatewayCluster(lab.clientConfig().withTimeout(PROBE_TIMEOUT));
         try {
-            return MembershipStatus.of(
-                    cluster, new LivenessProbe(Clock.SYSTEM, PROBE_TIMEOUT, credentials));
+            return MembershipStatus.of(cluster, new LivenessProbe(Clock.SYSTEM, cluster.config()));
         } catch (IOException | GatewayException e) {
             throw new LabException(
                     LabException.Kind.UNAVAILABLE,

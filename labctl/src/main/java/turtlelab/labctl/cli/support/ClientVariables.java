@@ -2,6 +2,8 @@ package turtlelab.labctl.cli.support;
 
 import java.util.List;
 import java.util.Map;
+import turtlelab.common.client.ClientCredentials;
+import turtlelab.common.client.Login;
 import turtlelab.common.tls.TlsFiles;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.labctl.cert.CertSubject;
@@ -41,5 +43,10 @@ public final class ClientVariables {
 
     private static String export(String name, String value) {
         return "export " + name + "=" + ShellCommand.of(value).commandLine();
+    }
+
+    /** The certificates and login that the variables name. */
+    public static ClientCredentials credentials(Map<String, String> environment) {
+        return ClientCredentials.of(files(environment).read(), Login.parse(login(environment)));
     }
 }

@@ -1,7 +1,14 @@
 package turtlelab.labctl.cli.support;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import picocli.CommandLine.Option;
+import turtlelab.common.client.ClientConfig;
+import turtlelab.common.client.ClientCredentials;
+import turtlelab.common.tls.Tls;
+import turtlelab.labctl.lab.LiveLab;
 
 /** The option that selects a cluster by the client URLs of some members. */
 public final class EndpointsOption {
@@ -18,5 +25,15 @@ public final class EndpointsOption {
             return lab.find().map(it -> List.of(it.endpoints().split(","))).orElse(List.of());
         }
         return urls.stream().map(OptionValues::url).toList();
+    }
+
+    /** The lab's credentials for URLs of its own nodes; otherwise those of etcdctl's variables. */
+    public static ClientCredentials credentialsFor(
+            List<String> urls, Supplier<Optional<LiveLab>> lab, Map<String, String> environment) {
+        return (urls.stream().anyMatch(Tls::isHttps) ? lab.get() : Optional.<LiveLab>empty())
+                .map(LiveLab::clientConfig)
+                .filter(it -> it.endpoints().containsAll(urls))
+                .map(ClientConfig::credentials)
+                .orElseGet(() -> ClientVariables.credentials(environment));
     }
 }

@@ -3,8 +3,8 @@ package turtlelab.labctl.cli.support;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import turtlelab.common.discovery.dns.DnsJavaResolver;
+import turtlelab.common.text.GoDuration;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.etcdctl.flag.GoDuration;
 
 /** Parsers and validators of option values, whose errors name the flag. */
 public final class OptionValues {

@@ -3,7 +3,7 @@ package turtlelab.labctl.fault.model;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import turtlelab.etcdctl.flag.GoDuration;
+import turtlelab.common.text.GoDuration;
 
 /** The syntax and valid range of a fault's amount. */
 enum FaultUnit {

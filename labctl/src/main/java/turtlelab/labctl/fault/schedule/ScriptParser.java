@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import turtlelab.checker.workload.Workload;
-import turtlelab.etcdctl.flag.GoDuration;
+import turtlelab.common.text.GoDuration;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.fault.model.InvalidFaultException;
 

@@ -4,20 +4,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import turtlelab.classroom.event.LabEvent;
-import turtlelab.common.base.Json;
+import turtlelab.common.client.MetricSample;
 
 /** A tracker of the client RPCs for which a node returned an error, read from its metrics. */
 final class FailedRpcTracker {
     static final String METRIC = "grpc_server_handled_total";
-
-    private static final Pattern COUNTER =
-            Pattern.compile(METRIC + "\\{(.*grpc_type=\"unary\".*)} (\\S+)");
-    private static final Pattern CODE = Pattern.compile("grpc_code=\"(\\w+)\"");
-    private static final Pattern METHOD = Pattern.compile("grpc_method=\"(\\w+)\"");
 
     private final String node;
     private Optional<Map<String, Long>> before = Optional.empty();
@@ -47,18 +40,15 @@ final class FailedRpcTracker {
 
     private static Map<String, Long> count(String metrics) {
         var counts = new TreeMap<String, Long>();
-        for (var line : metrics.lines().map(COUNTER::matcher).filter(Matcher::matches).toList()) {
-            var code = label(CODE, line.group(1));
-            var method = label(METHOD, line.group(1));
-            if (!code.equals("OK") && !method.equals("Status")) { // the view's own polling
-                long count = (long) Json.read(line.group(2)).asDouble();
-                counts.merge(method + ", " + code, count, Long::sum);
+        for (var sample : MetricSample.parse(metrics, METRIC)) {
+            var code = sample.label("grpc_code");
+            var method = sample.label("grpc_method");
+            if (sample.label("grpc_type").equals("unary")
+                    && !code.equals("OK")
+                    && !method.equals("Status")) { // the view's own polling
+                counts.merge(method + ", " + code, (long) sample.value(), Long::sum);
             }
         }
         return counts;
-    }
-
-    private static String label(Pattern label, String labels) {
-        return label.matcher(labels).results().findFirst().map(it -> it.group(1)).orElse("");
     }
 }

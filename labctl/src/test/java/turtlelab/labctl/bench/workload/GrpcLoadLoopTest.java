@@ -2,9 +2,6 @@ package turtlelab.labctl.bench.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcd.jetcd.api.KVGrpc.KVImplBase;
-import io.etcd.jetcd.api.PutRequest;
-import io.etcd.jetcd.api.PutResponse;
 import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
@@ -17,6 +14,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import turtlelab.api.KVGrpc.KVImplBase;
+import turtlelab.api.PutRequest;
+import turtlelab.api.PutResponse;
 import turtlelab.common.tls.Tls;
 
 class GrpcLoadLoopTest {

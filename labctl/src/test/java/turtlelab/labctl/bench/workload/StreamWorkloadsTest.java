@@ -2,17 +2,6 @@ package turtlelab.labctl.bench.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcd.jetcd.api.KVGrpc.KVImplBase;
-import io.etcd.jetcd.api.LeaseGrantRequest;
-import io.etcd.jetcd.api.LeaseGrantResponse;
-import io.etcd.jetcd.api.LeaseGrpc.LeaseImplBase;
-import io.etcd.jetcd.api.LeaseKeepAliveRequest;
-import io.etcd.jetcd.api.LeaseKeepAliveResponse;
-import io.etcd.jetcd.api.PutRequest;
-import io.etcd.jetcd.api.PutResponse;
-import io.etcd.jetcd.api.WatchGrpc.WatchImplBase;
-import io.etcd.jetcd.api.WatchRequest;
-import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
@@ -25,6 +14,17 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import turtlelab.api.KVGrpc.KVImplBase;
+import turtlelab.api.LeaseGrantRequest;
+import turtlelab.api.LeaseGrantResponse;
+import turtlelab.api.LeaseGrpc.LeaseImplBase;
+import turtlelab.api.LeaseKeepAliveRequest;
+import turtlelab.api.LeaseKeepAliveResponse;
+import turtlelab.api.PutRequest;
+import turtlelab.api.PutResponse;
+import turtlelab.api.WatchGrpc.WatchImplBase;
+import turtlelab.api.WatchRequest;
+import turtlelab.api.WatchResponse;
 import turtlelab.common.tls.Tls;
 
 class StreamWorkloadsTest {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.common.base.Clock;
-import turtlelab.common.base.SimpleHttp;
+import turtlelab.common.http.SimpleHttp;
 import turtlelab.labctl.discovery.DiscoveryServer;
 import turtlelab.labctl.discovery.DiscoveryTokenStore;
 import turtlelab.labctl.fixture.LabctlRun;
@@ -71,18 +71,6 @@ class JoinCommandTest {
         var labctlRun = join(environment(), "--name=n2", "-o", "flags");
         assertThat(labctlRun.exitCode()).as(labctlRun.err()).isZero();
         assertThat(labctlRun.out()).contains(" -name=n2 ").doesNotContain("n1 ");
-    }
-
-    @Test
-    void tlsSeedsAreRefusedByName() {
-        var labctlRun =
-                join(environment(), "--seeds=http://127.2.46.1:2379,https://127.2.46.2:2379");
-        assertThat(labctlRun.exitCode()).isEqualTo(1);
-        assertThat(labctlRun.out()).isEmpty();
-        assertThat(labctlRun.err())
-                .contains(
-                        "--seeds https://127.2.46.2:2379: automatic joining works over http://"
-                                + " only");
     }
 
     @Test

@@ -133,7 +133,7 @@ class LabMonitorTest {
     }
 
     private static void put(LiveLab lab, String key, String value) {
-        var node = new NodeClient(NodeClient.transport(), lab.endpoints(), LIMIT);
+        var node = new NodeClient(lab.endpoints(), LIMIT);
         assertThat(new KeyValueClient(node).put(key, value).toOptional()).isPresent();
     }
 

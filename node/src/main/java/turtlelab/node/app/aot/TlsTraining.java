@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import turtlelab.common.base.SimpleHttp;
+import turtlelab.common.http.SimpleHttp;
 import turtlelab.common.tls.CertificateIssuer;
 import turtlelab.common.tls.Pem;
 import turtlelab.common.tls.TlsFiles;

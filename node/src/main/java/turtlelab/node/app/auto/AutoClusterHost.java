@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import turtlelab.common.base.Clock;
+import turtlelab.common.client.ClientConfig;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.GatewayException;
 import turtlelab.common.client.LoopbackUrls;
@@ -111,6 +112,8 @@ public final class AutoClusterHost implements AutoCloseable {
      * The first host bootstraps a cluster; a host with data restarts from it, whatever else is up.
      */
     private void begin() throws Exception {
+        var _ = serverLauncher.credentials(); // an unreadable certificate stops the host
+
         if (endpoints.isEmpty() || serverLauncher.hasData()) {
             endpoints = with(config.addresses().client(), endpoints);
         }
@@ -144,12 +147,22 @@ public final class AutoClusterHost implements AutoCloseable {
             reconcileServer(members);
             warnOnChange("");
         } catch (IOException | GatewayException e) {
-            warnOnChange("the cluster does not respond: " + e.getMessage());
+            warnOnChange(
+                    e instanceof GatewayException error && error.isDenied()
+                            ? "the cluster rejects this host; check --join-user and"
+                                    + " --client-cert-file: "
+                                    + e.getMessage()
+                            : "the cluster does not respond: " + e.getMessage());
         }
     }
 
-    private GatewayCluster cluster() {
-        return new GatewayCluster(endpoints, REQUEST_TIMEOUT);
+    private GatewayCluster cluster() throws IOException {
+        return clusterAt(endpoints);
+    }
+
+    private GatewayCluster clusterAt(List<String> urls) throws IOException {
+        return new GatewayCluster(
+                ClientConfig.of(urls, REQUEST_TIMEOUT).with(serverLauncher.credentials()));
     }
 
     /** Uses the voters as endpoints, its own first; a learner rejects linearizable reads. */
@@ -277,8 +290,7 @@ public final class AutoClusterHost implements AutoCloseable {
             if (server != null && server.removed().isDone()) {
                 retire(server);
             }
-            registration.deregister(
-                    new RemoteKeySpace(new GatewayCluster(others(), REQUEST_TIMEOUT)));
+            registration.deregister(new RemoteKeySpace(clusterAt(others())));
         } catch (IOException | GatewayException e) {
             LOG.warn("could not deregister from the cluster: {}", e.getMessage());
         }

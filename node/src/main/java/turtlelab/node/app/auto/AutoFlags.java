@@ -11,16 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import turtlelab.common.client.MemberHttp;
 import turtlelab.common.membership.auto.AutoClusterState;
 import turtlelab.common.membership.auto.AutoKeys;
 import turtlelab.common.membership.auto.IdealSize;
 import turtlelab.common.membership.auto.MemberChooser;
 import turtlelab.common.membership.auto.ReconcilePolicy;
-import turtlelab.common.tls.Tls;
 import turtlelab.node.app.flags.ConfigException;
 import turtlelab.node.app.flags.FlagSettings;
-import turtlelab.node.app.flags.GoDurationParser;
 import turtlelab.node.base.UrlSet;
 
 /** A parser for mgmt's flags, which it translates to etcd's for the server that a host may run. */
@@ -155,11 +152,6 @@ public final class AutoFlags {
         for (var part : AutoClusterState.urls(settings.text(flag))) {
             urls.add(part.contains("://") ? part : "http://" + part);
         }
-        var secure = urls.stream().filter(Tls::isHttps).findFirst();
-        if (secure.isPresent()) {
-            throw ConfigException.refused(
-                    "--%s %s: %s".formatted(flag, secure.get(), MemberHttp.NO_TLS));
-        }
         try {
             return urls.isEmpty() ? urls : UrlSet.of(urls).texts();
         } catch (IllegalArgumentException e) {
@@ -169,7 +161,7 @@ public final class AutoFlags {
     }
 
     private static Duration lease(FlagSettings settings) throws ConfigException {
-        var lease = duration(settings, "auto-lease");
+        var lease = settings.duration("auto-lease");
         if (lease.compareTo(MIN_LEASE_TTL) < 0) {
             throw ConfigException.refused("--auto-lease: use 2s or more");
         }
@@ -185,8 +177,8 @@ public final class AutoFlags {
         }
         var dead =
                 settings.isGiven("dead-after")
-                        ? duration(settings, "dead-after")
-                        : duration(settings, "auto-lease");
+                        ? settings.duration("dead-after")
+                        : settings.duration("auto-lease");
         return new ReconcilePolicy(
                 MemberChooser.parse(chooser)
                         .orElseThrow(
@@ -197,13 +189,9 @@ public final class AutoFlags {
                                                                 chooser, MemberChooser.labels()))),
                 (int) minSize,
                 election.multipliedBy(2),
-                duration(settings, "auto-settle"),
-                duration(settings, "auto-start"),
+                settings.duration("auto-settle"),
+                settings.duration("auto-start"),
                 dead);
-    }
-
-    private static Duration duration(FlagSettings settings, String flag) {
-        return GoDurationParser.parse(settings.text(flag)).orElse(Duration.ZERO);
     }
 
     /** The server's settings, as etcd flags. */

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import turtlelab.node.app.flags.NodeFlag;
+import turtlelab.common.flags.NodeFlag;
 
 /** The mapping of mgmt's variables to ours; a flag or our own variable overrides them. */
 public final class MgmtEnvironment {

@@ -1,7 +1,9 @@
 package turtlelab.node.app.auto;
 
+import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import turtlelab.common.client.ClientCredentials;
 
 /** A launcher for this host's own server, which may be started and stopped any number of times. */
 public interface ServerLauncher {
@@ -42,4 +44,7 @@ public interface ServerLauncher {
 
     /** Archives a removed member's data; returns the new path, or empty if there was no data. */
     Optional<String> archiveData() throws Exception;
+
+    /** The server's certificates and login, which the host also uses as a client. */
+    ClientCredentials credentials() throws IOException;
 }

@@ -14,6 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import turtlelab.common.base.DecodedText;
 import turtlelab.common.base.Spelling;
+import turtlelab.common.flags.NodeFlag;
+import turtlelab.common.flags.NodeFlags;
 import turtlelab.common.yaml.ConfigKeys;
 import turtlelab.common.yaml.YamlLineException;
 import turtlelab.common.yaml.YamlTree;

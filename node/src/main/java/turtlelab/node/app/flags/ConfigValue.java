@@ -8,6 +8,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import turtlelab.common.flags.FlagKind;
+import turtlelab.common.flags.NodeFlag;
+import turtlelab.common.text.GoText;
 import turtlelab.common.yaml.ConfigKeys;
 
 /** A converter from a value in etcd's YAML file to the text that its flag accepts. */
@@ -34,11 +37,11 @@ final class ConfigValue {
             return written;
         }
         var text = asFlag(flag.kind(), written);
-        var error = flag.kind().parseError(text);
+        var error = FlagValidator.parseError(flag.kind(), text);
         if (error.isPresent()) {
             throw new IllegalArgumentException(
                     "invalid value %s: %s"
-                            .formatted(FlagQuoting.quote(written), fix(flag.kind(), error.get())));
+                            .formatted(GoText.quoted(written), fix(flag.kind(), error.get())));
         }
         return text;
     }

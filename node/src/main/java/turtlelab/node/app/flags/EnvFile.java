@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import turtlelab.common.base.DecodedText;
 import turtlelab.common.base.EnvFileParser;
 import turtlelab.common.base.EnvFileParser.Assignment;
+import turtlelab.common.text.GoText;
 
 /** A reader for the node's settings file of {@code KEY="value"} lines. A later line wins. */
 final class EnvFile {
@@ -32,7 +33,7 @@ final class EnvFile {
         } catch (EnvFileParser.SyntaxException e) {
             throw ConfigException.refused(
                     "%s:%d: %s: %s"
-                            .formatted(file, e.line(), e.getMessage(), FlagQuoting.quote(e.key())));
+                            .formatted(file, e.line(), e.getMessage(), GoText.quoted(e.key())));
         }
     }
 }

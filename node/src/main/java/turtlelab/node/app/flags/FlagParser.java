@@ -5,6 +5,10 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import turtlelab.common.flags.FlagKind;
+import turtlelab.common.flags.NodeFlag;
+import turtlelab.common.flags.NodeFlags;
+import turtlelab.common.text.GoText;
 
 /**
  * A command-line parser like Go's flag package: one or two dashes, {@code --x=y} or {@code --x y};
@@ -80,12 +84,12 @@ public final class FlagParser {
     }
 
     private static void check(NodeFlag flag, String value) throws ConfigException {
-        var error = flag.kind().parseError(value).orElse(null);
+        var error = FlagValidator.parseError(flag.kind(), value).orElse(null);
         if (error != null) {
             var start =
                     flag.kind() == FlagKind.BOOL
-                            ? "invalid boolean value " + FlagQuoting.quote(value) + " for -"
-                            : "invalid value " + FlagQuoting.quote(value) + " for flag -";
+                            ? "invalid boolean value " + GoText.quoted(value) + " for -"
+                            : "invalid value " + GoText.quoted(value) + " for flag -";
             throw ConfigException.badFlag(start + flag.name() + ": " + error);
         }
     }

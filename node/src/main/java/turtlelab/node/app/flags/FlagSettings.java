@@ -9,6 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import turtlelab.common.flags.NodeFlag;
+import turtlelab.common.flags.NodeFlags;
+import turtlelab.common.text.GoDuration;
+import turtlelab.common.text.GoText;
 import turtlelab.node.base.UrlSet;
 
 /**
@@ -110,7 +114,7 @@ public final class FlagSettings {
     }
 
     public boolean bool(String name) {
-        return FlagKind.parseBoolean(text(name));
+        return GoText.parseBool(text(name)).orElse(false);
     }
 
     public long number(String name) {
@@ -119,6 +123,10 @@ public final class FlagSettings {
 
     public Duration millis(String name) {
         return Duration.ofMillis(number(name));
+    }
+
+    public Duration duration(String name) {
+        return GoDuration.parse(text(name)).orElse(Duration.ZERO);
     }
 
     public UrlSet urls(String name) {
@@ -171,11 +179,12 @@ public final class FlagSettings {
     }
 
     private static void check(NodeFlag flag, String value, String location) throws ConfigException {
-        var error = value.isEmpty() ? null : flag.kind().parseError(value).orElse(null);
+        var error =
+                value.isEmpty() ? null : FlagValidator.parseError(flag.kind(), value).orElse(null);
         if (error != null) {
             throw ConfigException.verifying(
                     "invalid value "
-                            + FlagQuoting.quote(value)
+                            + GoText.quoted(value)
                             + " for "
                             + flag.variable()
                             + location

@@ -1,5 +1,8 @@
 package turtlelab.node.app.flags;
 
+import turtlelab.common.flags.NodeFlag;
+import turtlelab.common.flags.NodeFlags;
+
 /** The help text. */
 public final class NodeUsage {
     private static final String HEADER =

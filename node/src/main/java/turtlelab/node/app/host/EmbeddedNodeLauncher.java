@@ -9,10 +9,13 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import turtlelab.common.client.ClientCredentials;
 import turtlelab.node.app.Node;
 import turtlelab.node.app.NodeConfig;
 import turtlelab.node.app.ShutdownCause;
 import turtlelab.node.app.auto.ServerLauncher;
+import turtlelab.node.app.security.SecurityConfig;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.discovery.BootstrapFlags;
 import turtlelab.node.discovery.BootstrapFlags.InitialList;
@@ -24,10 +27,21 @@ public final class EmbeddedNodeLauncher implements ServerLauncher {
 
     private final NodeConfig config;
     private final TimeSource time;
+    private SecurityConfig.@Nullable Loaded security;
 
     public EmbeddedNodeLauncher(NodeConfig config, TimeSource time) {
         this.config = config;
         this.time = time;
+    }
+
+    @Override
+    public synchronized ClientCredentials credentials() throws IOException {
+        if (security == null) {
+            security =
+                    config.security()
+                            .open(config.urls().listenClient(), config.urls().listenPeer(), time);
+        }
+        return security.credentials();
     }
 
     @Override

@@ -3,17 +3,21 @@ package turtlelab.node.app.join;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import turtlelab.common.client.MemberHttp;
+import turtlelab.common.client.ClientCredentials;
+import turtlelab.common.client.Login;
 import turtlelab.common.discovery.DiscoveryUrl;
 import turtlelab.common.discovery.dns.DnsJavaResolver;
 import turtlelab.common.discovery.dns.SrvCluster;
 import turtlelab.common.membership.auto.AutoClusterState;
 import turtlelab.common.membership.join.JoinRequest;
 import turtlelab.common.membership.join.JoinStrategy;
+import turtlelab.common.text.GoDuration;
+import turtlelab.common.tls.CaTrustManager;
 import turtlelab.common.tls.Tls;
+import turtlelab.common.tls.TlsFileException;
+import turtlelab.common.tls.TlsFiles;
 import turtlelab.node.app.flags.ConfigException;
 import turtlelab.node.app.flags.FlagSettings;
-import turtlelab.node.app.flags.GoDurationParser;
 import turtlelab.node.discovery.DiscoveryMethod;
 
 /**
@@ -68,29 +72,51 @@ public final class DiscoveryFlags {
         return seeds.isEmpty() ? Optional.empty() : Optional.of(new DiscoveryMethod.Seeds(seeds));
     }
 
-    private static List<String> clientUrls(FlagSettings settings, String flag)
-            throws ConfigException {
-        var urls =
-                AutoClusterState.urls(settings.text(flag)).stream()
-                        .map(url -> url.contains("://") ? url : "http://" + url)
-                        .toList();
-        var secure = urls.stream().filter(Tls::isHttps).findFirst();
-        if (secure.isPresent()) {
-            throw ConfigException.refused(
-                    "--%s %s: %s".formatted(flag, secure.get(), MemberHttp.NO_TLS));
-        }
-        return urls;
+    private static List<String> clientUrls(FlagSettings settings, String flag) {
+        return AutoClusterState.urls(settings.text(flag)).stream()
+                .map(url -> url.contains("://") ? url : "http://" + url)
+                .toList();
     }
 
     private static DiscoveryMethod.V3Keys keys(FlagSettings settings) throws ConfigException {
-        var endpoints = clientUrls(settings, "discovery-endpoints");
+        var credentials = credentials(settings);
+        var endpoints =
+                AutoClusterState.urls(settings.text("discovery-endpoints")).stream()
+                        .map(credentials::url)
+                        .toList();
         var token = settings.text("discovery-token");
         if (endpoints.isEmpty() || !token.matches("[^/\\s]+")) {
             throw ConfigException.refused(
                     "--discovery-endpoints and --discovery-token go together: client URLs of a"
                             + " running cluster, and a token without a slash");
         }
-        return new DiscoveryMethod.V3Keys(endpoints, token);
+        return new DiscoveryMethod.V3Keys(endpoints, token, credentials);
+    }
+
+    private static ClientCredentials credentials(FlagSettings settings) throws ConfigException {
+        var files =
+                new TlsFiles(
+                        settings.text("discovery-cert"),
+                        settings.text("discovery-key"),
+                        settings.text("discovery-cacert"));
+        var user = settings.text("discovery-user");
+        var password = settings.text("discovery-password");
+        var login = password.isEmpty() ? Login.parse(user) : Optional.of(new Login(user, password));
+        try {
+            var tls =
+                    settings.bool("discovery-insecure-skip-tls-verify")
+                            ? new Tls(
+                                    files.identity(),
+                                    files.trustManager(true, CaTrustManager.ChainPolicy.NONE))
+                            : files.read();
+            return new ClientCredentials(
+                    tls,
+                    tls,
+                    !tls.equals(Tls.NONE) || !settings.bool("discovery-insecure-transport"),
+                    login);
+        } catch (TlsFileException e) {
+            throw ConfigException.refused(String.valueOf(e.getMessage()));
+        }
     }
 
     private static DiscoveryMethod elastic(FlagSettings settings, DiscoveryMethod.Dynamic source)
@@ -103,7 +129,7 @@ public final class DiscoveryFlags {
         if (!size.matches("-1|[0-9]{1,3}")) {
             throw ConfigException.refused("--cluster-size " + size + ": use -1, 0, or 1 to 999");
         }
-        var deadAfter = GoDurationParser.parse(settings.text("dead-after")).orElse(Duration.ZERO);
+        var deadAfter = settings.duration("dead-after");
         return new DiscoveryMethod.Elastic(
                 source,
                 new JoinRequest.Options(strategy, settings.bool("join-learner"), false),
@@ -138,7 +164,7 @@ public final class DiscoveryFlags {
         if (expected > MAX_MEMBERS) {
             throw ConfigException.refused("--discovery-srv-expect: use 1 to " + MAX_MEMBERS);
         }
-        var limit = GoDurationParser.parse(settings.text("discovery-srv-timeout"));
+        var limit = GoDuration.parse(settings.text("discovery-srv-timeout"));
         return new DiscoveryMethod.DnsSrv(
                 new SrvCluster.Query(
                         settings.text("discovery-srv"),

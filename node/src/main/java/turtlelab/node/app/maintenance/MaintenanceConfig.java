@@ -2,9 +2,9 @@ package turtlelab.node.app.maintenance;
 
 import java.time.Duration;
 import java.util.Optional;
+import turtlelab.common.text.GoDuration;
 import turtlelab.node.app.flags.ConfigException;
 import turtlelab.node.app.flags.FlagSettings;
-import turtlelab.node.app.flags.GoDurationParser;
 import turtlelab.node.maintenance.AutoCompactor;
 import turtlelab.node.maintenance.PeriodicCompactor;
 import turtlelab.node.maintenance.RevisionCompactor;
@@ -56,8 +56,7 @@ public record MaintenanceConfig(
                 quota == 0 ? DEFAULT_QUOTA : quota,
                 retention(settings),
                 settings.bool("experimental-initial-corrupt-check"),
-                GoDurationParser.parse(settings.text("experimental-corrupt-check-time"))
-                        .orElse(Duration.ZERO));
+                settings.duration("experimental-corrupt-check-time"));
     }
 
     /** As in etcd a bare number means hours, or revisions; a duration means a period. */
@@ -71,7 +70,7 @@ public record MaintenanceConfig(
         var period =
                 text.matches("\\d{1,6}")
                         ? Optional.of(Duration.ofHours(Long.parseLong(text)))
-                        : GoDurationParser.parse(text);
+                        : GoDuration.parse(text);
         if (period.isEmpty() || period.get().isNegative() || byRevision) {
             throw ConfigException.refused(
                     "error parsing CompactionRetention: "

@@ -5,7 +5,10 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+import turtlelab.common.client.ClientCredentials;
+import turtlelab.common.client.Login;
 import turtlelab.common.tls.TlsFileException;
 import turtlelab.node.app.flags.ConfigException;
 import turtlelab.node.app.flags.FlagSettings;
@@ -26,12 +29,21 @@ public record SecurityConfig(
         PortTlsConfig peer,
         TokenFlags tokens,
         int bcryptCost,
+        Optional<Login> joinLogin,
         List<String> warnings) {
     private static final int MIN_COST = 4;
     private static final int MAX_COST = 31;
 
     /** The loaded TLS contexts and authenticator. */
-    public record Loaded(PortTls client, PortTls peer, Authenticator authenticator) {}
+    public record Loaded(
+            PortTls client, PortTls peer, Authenticator authenticator, Optional<Login> joinLogin) {
+        /**
+         * The credentials with which this node joins a cluster; renewed certificates take effect.
+         */
+        public ClientCredentials credentials() {
+            return new ClientCredentials(client.outbound(), peer.outbound(), false, joinLogin);
+        }
+    }
 
     /** Reads the flags of a node with this data dir. */
     public static SecurityConfig of(FlagSettings settings, Path data) throws ConfigException {
@@ -58,7 +70,12 @@ public record SecurityConfig(
             warnings.add("--cipher-suites: " + suite + " is not offered: Java disables it");
         }
         return new SecurityConfig(
-                clientRules, peer.rules(data), tokens, (int) cost, List.copyOf(warnings));
+                clientRules,
+                peer.rules(data),
+                tokens,
+                (int) cost,
+                joinLogin(settings),
+                List.copyOf(warnings));
     }
 
     /**
@@ -72,9 +89,20 @@ public record SecurityConfig(
                     new Authenticator(
                             new PasswordHasher(new SecureRandom(), bcryptCost), tokens.open(time));
             return new Loaded(
-                    PortTls.open(client, clients), PortTls.open(peer, peers), authenticator);
+                    PortTls.open(client, clients),
+                    PortTls.open(peer, peers),
+                    authenticator,
+                    joinLogin);
         } catch (TlsFileException e) {
             throw new IOException(e.getMessage());
         }
+    }
+
+    private static Optional<Login> joinLogin(FlagSettings settings) throws ConfigException {
+        var login = Login.parse(settings.text("join-user"));
+        if (login.isEmpty() && !settings.text("join-user").isEmpty()) {
+            throw ConfigException.refused("--join-user: use USER:PASSWORD");
+        }
+        return login;
     }
 }

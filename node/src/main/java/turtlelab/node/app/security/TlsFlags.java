@@ -33,6 +33,7 @@ record TlsFlags(FlagSettings settings, boolean ofPeers) {
         try {
             return new PortTlsConfig(
                     files,
+                    new TlsFiles(text("client-cert-file"), text("client-key-file"), files.caFile()),
                     bool("client-cert-auth") && !ignoresClientCertAuth(),
                     selfSigned,
                     clientCertPolicy(),

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import turtlelab.common.text.GoDuration;
 import turtlelab.node.app.flags.ConfigException;
 import turtlelab.node.app.flags.FlagSettings;
-import turtlelab.node.app.flags.GoDurationParser;
 import turtlelab.node.auth.JwtSignMethod;
 import turtlelab.node.auth.JwtTokens;
 import turtlelab.node.auth.SimpleTokens;
@@ -50,7 +50,7 @@ public record TokenFlags(String kind, Map<String, String> options, Duration ttl)
         if (!JwtSignMethod.isKnown(options.getOrDefault("sign-method", ""))) {
             throw invalid("sign-method is RS, PS, ES or HS with 256, 384 or 512, such as RS256");
         }
-        return GoDurationParser.parse(options.getOrDefault("ttl", "0s"))
+        return GoDuration.parse(options.getOrDefault("ttl", "0s"))
                 .orElseThrow(() -> invalid("ttl is a duration, such as 10m"));
     }
 

@@ -2,12 +2,6 @@ package turtlelab.node.grpc.aot;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
-import io.etcd.jetcd.api.Compare;
-import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.PutRequest;
-import io.etcd.jetcd.api.RangeRequest;
-import io.etcd.jetcd.api.RequestOp;
-import io.etcd.jetcd.api.TxnRequest;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
@@ -20,6 +14,12 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import turtlelab.api.Compare;
+import turtlelab.api.KVGrpc;
+import turtlelab.api.PutRequest;
+import turtlelab.api.RangeRequest;
+import turtlelab.api.RequestOp;
+import turtlelab.api.TxnRequest;
 
 /**
  * A load generator for the AOT training run: a bounded number of concurrent puts, transactions and

@@ -1,36 +1,40 @@
 package turtlelab.node.grpc.auth;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import com.google.protobuf.UnknownFieldSet;
-import io.etcd.jetcd.api.AuthDisableRequest;
-import io.etcd.jetcd.api.AuthDisableResponse;
-import io.etcd.jetcd.api.AuthEnableRequest;
-import io.etcd.jetcd.api.AuthEnableResponse;
-import io.etcd.jetcd.api.AuthRoleAddRequest;
-import io.etcd.jetcd.api.AuthRoleAddResponse;
-import io.etcd.jetcd.api.AuthRoleDeleteRequest;
-import io.etcd.jetcd.api.AuthRoleDeleteResponse;
-import io.etcd.jetcd.api.AuthRoleGrantPermissionRequest;
-import io.etcd.jetcd.api.AuthRoleGrantPermissionResponse;
-import io.etcd.jetcd.api.AuthRoleRevokePermissionRequest;
-import io.etcd.jetcd.api.AuthRoleRevokePermissionResponse;
-import io.etcd.jetcd.api.AuthUserAddRequest;
-import io.etcd.jetcd.api.AuthUserAddResponse;
-import io.etcd.jetcd.api.AuthUserChangePasswordRequest;
-import io.etcd.jetcd.api.AuthUserChangePasswordResponse;
-import io.etcd.jetcd.api.AuthUserDeleteRequest;
-import io.etcd.jetcd.api.AuthUserDeleteResponse;
-import io.etcd.jetcd.api.AuthUserGrantRoleRequest;
-import io.etcd.jetcd.api.AuthUserGrantRoleResponse;
-import io.etcd.jetcd.api.AuthUserRevokeRoleRequest;
-import io.etcd.jetcd.api.AuthUserRevokeRoleResponse;
-import io.etcd.jetcd.api.AuthenticateRequest;
-import io.etcd.jetcd.api.AuthenticateResponse;
+import java.util.Base64;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import turtlelab.api.AuthDisableRequest;
+import turtlelab.api.AuthDisableResponse;
+import turtlelab.api.AuthEnableRequest;
+import turtlelab.api.AuthEnableResponse;
+import turtlelab.api.AuthRoleAddRequest;
+import turtlelab.api.AuthRoleAddResponse;
+import turtlelab.api.AuthRoleDeleteRequest;
+import turtlelab.api.AuthRoleDeleteResponse;
+import turtlelab.api.AuthRoleGrantPermissionRequest;
+import turtlelab.api.AuthRoleGrantPermissionResponse;
+import turtlelab.api.AuthRoleRevokePermissionRequest;
+import turtlelab.api.AuthRoleRevokePermissionResponse;
+import turtlelab.api.AuthUserAddRequest;
+import turtlelab.api.AuthUserAddResponse;
+import turtlelab.api.AuthUserChangePasswordRequest;
+import turtlelab.api.AuthUserChangePasswordResponse;
+import turtlelab.api.AuthUserDeleteRequest;
+import turtlelab.api.AuthUserDeleteResponse;
+import turtlelab.api.AuthUserGrantRoleRequest;
+import turtlelab.api.AuthUserGrantRoleResponse;
+import turtlelab.api.AuthUserRevokeRoleRequest;
+import turtlelab.api.AuthUserRevokeRoleResponse;
+import turtlelab.api.AuthenticateRequest;
+import turtlelab.api.AuthenticateResponse;
 import turtlelab.node.auth.PasswordHasher;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.grpc.EtcdError;
@@ -48,13 +52,8 @@ public final class AccountCalls {
     private static final Logger LOG = LoggerFactory.getLogger(AccountCalls.class);
     private static final int SHORT_PASSWORD = 8;
 
-    /**
-     * The options field, which the library's older message lacks, and its {@code no_password}
-     * value.
-     */
-    private static final int OPTIONS_FIELD = 3;
-
-    private static final ByteString NO_PASSWORD = ByteString.fromHex("0801");
+    private static final Pattern BCRYPT =
+            Pattern.compile("\\$2[aby]\\$(0[4-9]|[12]\\d|3[01])\\$[./A-Za-z0-9]{53}");
     private final AuthGuard guard;
     private final PasswordHasher passwordHasher;
     private final Executor hashing;
@@ -68,13 +67,6 @@ public final class AccountCalls {
         this.guard = guard;
         this.passwordHasher = passwordHasher;
         this.hashing = hashing;
-    }
-
-    /** The request fields that create a user without a password. */
-    public static UnknownFieldSet withoutPassword() {
-        return UnknownFieldSet.newBuilder()
-                .mergeLengthDelimitedField(OPTIONS_FIELD, NO_PASSWORD)
-                .build();
     }
 
     public AuthenticatedCall<AuthenticateRequest, AuthenticateResponse> login() {
@@ -99,10 +91,9 @@ public final class AccountCalls {
                                 new AccountChange.AddUser(request.getName(), hash),
                                 by,
                                 AuthUserAddResponse.getDefaultInstance());
-        var options = request.getUnknownFields().getField(OPTIONS_FIELD).getLengthDelimitedList();
-        return options.stream().anyMatch(it -> it.startsWith(NO_PASSWORD))
+        return request.getOptions().getNoPassword()
                 ? adding.handle("", auth)
-                : withHash(request, adding).handle(request.getPassword(), auth);
+                : withHash(request.getHashedPassword(), adding).handle(request.getPassword(), auth);
     }
 
     public CompletableFuture<RpcResult<AuthUserChangePasswordResponse>> setPassword(
@@ -113,7 +104,7 @@ public final class AccountCalls {
                                 new AccountChange.SetPassword(request.getName(), hash),
                                 by,
                                 AuthUserChangePasswordResponse.getDefaultInstance());
-        return withHash(request, setting).handle(request.getPassword(), auth);
+        return withHash(request.getHashedPassword(), setting).handle(request.getPassword(), auth);
     }
 
     public CompletableFuture<RpcResult<AuthUserDeleteResponse>> deleteUser(
@@ -169,7 +160,7 @@ public final class AccountCalls {
             AuthRoleGrantPermissionRequest request, AuthInfo auth) {
         var given = request.getPerm();
         var type = given.getPermType();
-        if (!request.hasPerm() || type == io.etcd.jetcd.api.Permission.Type.UNRECOGNIZED) {
+        if (!request.hasPerm() || type == turtlelab.api.Permission.Type.UNRECOGNIZED) {
             return CompletableFuture.completedFuture(
                     RpcResult.failed(
                             guard.check(auth, RequiredPermission.Level.ROOT)
@@ -178,8 +169,8 @@ public final class AccountCalls {
         var permission =
                 new Permission(
                         range(given.getKey(), given.getRangeEnd()),
-                        type != io.etcd.jetcd.api.Permission.Type.WRITE,
-                        type != io.etcd.jetcd.api.Permission.Type.READ);
+                        type != turtlelab.api.Permission.Type.WRITE,
+                        type != turtlelab.api.Permission.Type.READ);
         return change(
                 new AccountChange.GrantPermission(request.getName(), permission),
                 auth,
@@ -192,13 +183,13 @@ public final class AccountCalls {
 
     /** Uses the request's {@code hashedPassword} when it has no plain password. */
     private <A> AuthenticatedCall<String, A> withHash(
-            Message request, AuthenticatedCall<String, A> call) {
-        var given = HashedPasswordField.read(request);
+            String given, AuthenticatedCall<String, A> call) {
+
         return (password, auth) -> {
             if (given.isEmpty() || !password.isEmpty()) {
                 return hashed(call).handle(password, auth);
             }
-            var hash = HashedPasswordField.decode(given);
+            var hash = decodeHash(given);
             return hash.isPresent()
                     ? call.handle(hash.get(), auth)
                     : CompletableFuture.completedFuture(
@@ -206,6 +197,16 @@ public final class AccountCalls {
                                     guard.check(auth, RequiredPermission.Level.ROOT)
                                             .orElse(EtcdError.INVALID_AUTH_CHANGE)));
         };
+    }
+
+    /** Empty unless the value is a bcrypt hash in Base64. */
+    private static Optional<String> decodeHash(String value) {
+        try {
+            return Optional.of(new String(Base64.getDecoder().decode(value), UTF_8))
+                    .filter(BCRYPT.asMatchPredicate());
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
     }
 
     /** Hashes the password before the call, but only after checking that the user is root. */

@@ -1,20 +1,21 @@
 package turtlelab.node.grpc.auth;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.DynamicMessage;
-import io.etcd.jetcd.api.AuthRoleGetRequest;
-import io.etcd.jetcd.api.AuthRoleGetResponse;
-import io.etcd.jetcd.api.AuthRoleListRequest;
-import io.etcd.jetcd.api.AuthRoleListResponse;
-import io.etcd.jetcd.api.AuthUserGetRequest;
-import io.etcd.jetcd.api.AuthUserGetResponse;
-import io.etcd.jetcd.api.AuthUserListRequest;
-import io.etcd.jetcd.api.AuthUserListResponse;
-import io.etcd.jetcd.api.Permission;
-import io.etcd.jetcd.api.ResponseHeader;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import turtlelab.api.AuthRoleGetRequest;
+import turtlelab.api.AuthRoleGetResponse;
+import turtlelab.api.AuthRoleListRequest;
+import turtlelab.api.AuthRoleListResponse;
+import turtlelab.api.AuthStatusRequest;
+import turtlelab.api.AuthStatusResponse;
+import turtlelab.api.AuthUserGetRequest;
+import turtlelab.api.AuthUserGetResponse;
+import turtlelab.api.AuthUserListRequest;
+import turtlelab.api.AuthUserListResponse;
+import turtlelab.api.Permission;
+import turtlelab.api.ResponseHeader;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.ResponseHeaders;
 import turtlelab.node.grpc.RpcResult;
@@ -67,12 +68,10 @@ public record AccountReads(AuthGuard guard) {
                                 response.setHeader(header()).addAllRoles(all.roleNames()).build()));
     }
 
-    public CompletableFuture<RpcResult<DynamicMessage>> status(
-            DynamicMessage request, AuthInfo auth) {
+    public CompletableFuture<RpcResult<AuthStatusResponse>> status(
+            AuthStatusRequest request, AuthInfo auth) {
         return read(
-                auth,
-                RequiredPermission.Level.ROOT,
-                all -> RpcResult.ok(AuthStatus.response(header(), all)));
+                auth, RequiredPermission.Level.ROOT, all -> RpcResult.ok(statusOf(header(), all)));
     }
 
     private RpcResult<AuthRoleGetResponse> describe(Accounts all, String name) {
@@ -102,5 +101,13 @@ public record AccountReads(AuthGuard guard) {
 
     private ResponseHeader header() {
         return new ResponseHeaders(guard.replica()).now();
+    }
+
+    private static AuthStatusResponse statusOf(ResponseHeader header, Accounts accounts) {
+        return AuthStatusResponse.newBuilder()
+                .setHeader(header)
+                .setEnabled(accounts.enabled())
+                .setAuthRevision(accounts.revision())
+                .build();
     }
 }

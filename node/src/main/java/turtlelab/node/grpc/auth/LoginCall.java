@@ -1,10 +1,10 @@
 package turtlelab.node.grpc.auth;
 
-import io.etcd.jetcd.api.AuthenticateRequest;
-import io.etcd.jetcd.api.AuthenticateResponse;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import turtlelab.api.AuthenticateRequest;
+import turtlelab.api.AuthenticateResponse;
 import turtlelab.node.auth.JwtTokens;
 import turtlelab.node.auth.PasswordHasher;
 import turtlelab.node.auth.SimpleTokens;

@@ -1,8 +1,8 @@
 package turtlelab.node.grpc.lease;
 
-import io.etcd.jetcd.api.LeaseKeepAliveRequest;
-import io.etcd.jetcd.api.LeaseKeepAliveResponse;
 import io.grpc.Metadata;
+import turtlelab.api.LeaseKeepAliveRequest;
+import turtlelab.api.LeaseKeepAliveResponse;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.ResponseHeaders;
 import turtlelab.node.grpc.auth.AuthGuard;

@@ -1,15 +1,17 @@
 package turtlelab.node.grpc.lease;
 
-import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.UnsafeByteOperations;
-import io.etcd.jetcd.api.LeaseGrantRequest;
-import io.etcd.jetcd.api.LeaseGrantResponse;
-import io.etcd.jetcd.api.LeaseRevokeRequest;
-import io.etcd.jetcd.api.LeaseRevokeResponse;
-import io.etcd.jetcd.api.LeaseTimeToLiveRequest;
-import io.etcd.jetcd.api.LeaseTimeToLiveResponse;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import turtlelab.api.LeaseGrantRequest;
+import turtlelab.api.LeaseGrantResponse;
+import turtlelab.api.LeaseLeasesRequest;
+import turtlelab.api.LeaseLeasesResponse;
+import turtlelab.api.LeaseRevokeRequest;
+import turtlelab.api.LeaseRevokeResponse;
+import turtlelab.api.LeaseStatus;
+import turtlelab.api.LeaseTimeToLiveRequest;
+import turtlelab.api.LeaseTimeToLiveResponse;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.ResponseHeaders;
 import turtlelab.node.grpc.RpcResult;
@@ -81,15 +83,17 @@ public final class LeaseCalls {
                         readers);
     }
 
-    public CompletableFuture<RpcResult<DynamicMessage>> leases(
-            DynamicMessage request, AuthInfo auth) {
+    public CompletableFuture<RpcResult<LeaseLeasesResponse>> leases(
+            LeaseLeasesRequest request, AuthInfo auth) {
         return CompletableFuture.supplyAsync(
                 () -> guard.authorizedRead(auth, new RequiredPermission.AllLeases(), this::list),
                 readers);
     }
 
-    private RpcResult<DynamicMessage> list() {
-        return RpcResult.ok(LeaseListing.response(headers.now(), lessor.list()));
+    private RpcResult<LeaseLeasesResponse> list() {
+        var response = LeaseLeasesResponse.newBuilder().setHeader(headers.now());
+        lessor.list().forEach(id -> response.addLeases(LeaseStatus.newBuilder().setID(id)));
+        return RpcResult.ok(response.build());
     }
 
     private RpcResult<LeaseTimeToLiveResponse> ttlResponse(long id, LeaseResult result) {

@@ -1,11 +1,11 @@
 package turtlelab.node.grpc.lock;
 
 import com.google.protobuf.UnsafeByteOperations;
-import io.etcd.jetcd.api.lock.LockRequest;
-import io.etcd.jetcd.api.lock.LockResponse;
-import io.etcd.jetcd.api.lock.UnlockRequest;
-import io.etcd.jetcd.api.lock.UnlockResponse;
 import java.util.concurrent.CompletableFuture;
+import turtlelab.api.LockRequest;
+import turtlelab.api.LockResponse;
+import turtlelab.api.UnlockRequest;
+import turtlelab.api.UnlockResponse;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.ResponseHeaders;

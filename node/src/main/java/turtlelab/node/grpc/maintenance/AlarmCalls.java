@@ -1,12 +1,13 @@
 package turtlelab.node.grpc.maintenance;
 
-import io.etcd.jetcd.api.AlarmMember;
-import io.etcd.jetcd.api.AlarmRequest;
-import io.etcd.jetcd.api.AlarmResponse;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import turtlelab.api.AlarmMember;
+import turtlelab.api.AlarmRequest;
+import turtlelab.api.AlarmResponse;
+import turtlelab.api.AlarmType;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.RpcResult;
@@ -22,8 +23,6 @@ import turtlelab.node.state.alarm.RaisedAlarm;
  * (an unknown action, an alarm of type NONE) are rejected.
  */
 final class AlarmCalls {
-    /** Alarm types are numbers here, since the library's enum has only two of etcd's three. */
-    private static final int ALL = 0;
 
     private final Replica replica;
 
@@ -33,13 +32,13 @@ final class AlarmCalls {
 
     CompletableFuture<RpcResult<AlarmResponse>> alarm(AlarmRequest request) {
         return switch (request.getAction()) {
-            case GET -> list(request.getAlarmValue());
+            case GET -> list(request.getAlarm());
             case ACTIVATE ->
-                    kind(request.getAlarmValue())
+                    kind(request.getAlarm())
                             .map(kind -> change(new Command.RaiseAlarm(raised(request, kind))))
                             .orElseGet(() -> completed(RpcResult.failed(EtcdError.UNKNOWN_ALARM)));
             case DEACTIVATE ->
-                    kind(request.getAlarmValue())
+                    kind(request.getAlarm())
                             .map(kind -> change(new Command.DisarmAlarm(raised(request, kind))))
                             .orElseGet(() -> completed(RpcResult.ok(message(List.of()))));
             case UNRECOGNIZED -> completed(RpcResult.failed(EtcdError.UNKNOWN_ALARM));
@@ -52,18 +51,18 @@ final class AlarmCalls {
                 .formatted(Long.toUnsignedString(alarm.member().value()), alarm.alarm());
     }
 
-    private CompletableFuture<RpcResult<AlarmResponse>> list(int number) {
+    private CompletableFuture<RpcResult<AlarmResponse>> list(AlarmType type) {
         return replica.readIndex()
                 .thenApply(
                         readIndex ->
                                 readIndex.confirmed()
-                                        ? RpcResult.ok(message(listed(number)))
+                                        ? RpcResult.ok(message(listed(type)))
                                         : RpcResult.failed(EtcdError.of(readIndex)));
     }
 
-    private List<RaisedAlarm> listed(int number) {
+    private List<RaisedAlarm> listed(AlarmType type) {
         return replica.state().alarms().stream()
-                .filter(one -> number == ALL || number(one.alarm()) == number)
+                .filter(one -> type == AlarmType.NONE || type(one.alarm()) == type)
                 .toList();
     }
 
@@ -87,14 +86,14 @@ final class AlarmCalls {
         return new RaisedAlarm(new MemberId(request.getMemberID()), kind);
     }
 
-    private static Optional<Alarm> kind(int number) {
-        return Stream.of(Alarm.values()).filter(kind -> number(kind) == number).findFirst();
+    private static Optional<Alarm> kind(AlarmType type) {
+        return Stream.of(Alarm.values()).filter(kind -> type(kind) == type).findFirst();
     }
 
-    private static int number(Alarm kind) {
+    private static AlarmType type(Alarm kind) {
         return switch (kind) {
-            case NOSPACE -> 1;
-            case CORRUPT -> 2;
+            case NOSPACE -> AlarmType.NOSPACE;
+            case CORRUPT -> AlarmType.CORRUPT;
         };
     }
 
@@ -104,7 +103,7 @@ final class AlarmCalls {
             response.addAlarms(
                     AlarmMember.newBuilder()
                             .setMemberID(one.member().value())
-                            .setAlarmValue(number(one.alarm())));
+                            .setAlarm(type(one.alarm())));
         }
         return response.build();
     }

@@ -2,8 +2,6 @@ package turtlelab.node.grpc.maintenance;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.protobuf.UnsafeByteOperations;
-import io.etcd.jetcd.api.SnapshotRequest;
-import io.etcd.jetcd.api.SnapshotResponse;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
@@ -11,6 +9,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import turtlelab.api.SnapshotRequest;
+import turtlelab.api.SnapshotResponse;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.stream.ResponseSink;
 import turtlelab.node.grpc.stream.StreamListener;

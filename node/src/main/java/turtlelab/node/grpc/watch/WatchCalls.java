@@ -1,14 +1,14 @@
 package turtlelab.node.grpc.watch;
 
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.WatchCreateRequest;
-import io.etcd.jetcd.api.WatchCreateRequest.FilterType;
-import io.etcd.jetcd.api.WatchGrpc;
-import io.etcd.jetcd.api.WatchRequest;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import java.util.List;
 import java.util.function.Function;
+import turtlelab.api.WatchCreateRequest;
+import turtlelab.api.WatchCreateRequest.FilterType;
+import turtlelab.api.WatchGrpc;
+import turtlelab.api.WatchRequest;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.grpc.ResponseHeaders;
 import turtlelab.node.grpc.auth.AuthGuard;
@@ -27,8 +27,6 @@ public final class WatchCalls {
     /** The number of requests that may be outstanding on a stream. */
     private static final int REQUEST_WINDOW = 16;
 
-    private static final int WATCH_ID_FIELD = 7;
-    private static final int FRAGMENT_FIELD = 8;
     private static final Bytes FIRST_KEY = Bytes.wrap(new byte[] {0});
 
     private final AuthGuard guard;
@@ -129,19 +127,13 @@ public final class WatchCalls {
         return new WatchStreamRequest.Create(
                 range(request.getKey(), request.getRangeEnd()),
                 request.getStartRevision(),
-                number(request, WATCH_ID_FIELD),
+                request.getWatchId(),
                 new WatchStreamRequest.Options(
                         !filters.contains(FilterType.NOPUT),
                         !filters.contains(FilterType.NODELETE),
                         request.getPrevKv(),
-                        number(request, FRAGMENT_FIELD) != 0,
+                        request.getFragment(),
                         request.getProgressNotify()));
-    }
-
-    /** A field that the library's older messages do not know; the last one counts, as always. */
-    private static long number(WatchCreateRequest request, int field) {
-        var numbers = request.getUnknownFields().getField(field).getVarintList();
-        return numbers.isEmpty() ? 0 : numbers.getLast();
     }
 
     /** Unlike in a range request no key means the first one. */

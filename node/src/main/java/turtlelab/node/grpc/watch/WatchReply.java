@@ -2,7 +2,6 @@ package turtlelab.node.grpc.watch;
 
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.Drainable;
 import io.grpc.KnownLength;
 import io.grpc.MethodDescriptor;
@@ -11,6 +10,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.Objects;
+import turtlelab.api.WatchResponse;
 
 /**
  * A pre-encoded WatchResponse. Watches that get the same events share the bytes, and only the watch

@@ -1,13 +1,12 @@
 package turtlelab.node.grpc.watch;
 
 import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.UnknownFieldSet;
-import io.etcd.jetcd.api.Event.EventType;
-import io.etcd.jetcd.api.WatchResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import turtlelab.api.Event.EventType;
+import turtlelab.api.WatchResponse;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.ResponseHeaders;
 import turtlelab.node.grpc.ResponseMapper;
@@ -17,11 +16,6 @@ import turtlelab.node.watch.WatchStreamResponse;
 
 /** An encoder of watch responses as etcd's messages. */
 final class WatchWriter {
-    /** {@code fragment = true}, which the library's older messages lack. */
-    private static final UnknownFieldSet FRAGMENT_FLAG =
-            UnknownFieldSet.newBuilder()
-                    .addField(7, UnknownFieldSet.Field.newBuilder().addVarint(1).build())
-                    .build();
 
     private static final int EVENTS = WatchResponse.EVENTS_FIELD_NUMBER;
 
@@ -98,9 +92,7 @@ final class WatchWriter {
         for (var event : batch.events()) {
             var message = event(event);
             if (part.getEventsCount() > 0 && size + message.getSerializedSize() > fragmentBytes) {
-                replies.add(
-                        new WatchReply(
-                                part.setUnknownFields(FRAGMENT_FLAG).build().toByteArray(), id));
+                replies.add(new WatchReply(part.setFragment(true).build().toByteArray(), id));
                 part = at(batch.revision());
                 size = part.build().getSerializedSize();
             }
@@ -111,8 +103,8 @@ final class WatchWriter {
         return replies;
     }
 
-    private static io.etcd.jetcd.api.Event event(Event event) {
-        var message = io.etcd.jetcd.api.Event.newBuilder();
+    private static turtlelab.api.Event event(Event event) {
+        var message = turtlelab.api.Event.newBuilder();
         if (event.isDeletion()) {
             message.setType(EventType.DELETE);
         }

@@ -18,8 +18,7 @@ import org.jspecify.annotations.Nullable;
  * A parser for gateway requests that accepts exactly what etcd does: names in either case style
  * (camel case wins if both are present), numbers as numbers or text, enums by name or number, bytes
  * in standard padded base64 or as an array. Unknown fields and anything after the first value are
- * ignored; an empty body is an empty message. Protobuf's own parser accepts more (URL-safe base64)
- * and lacks the lease comparison.
+ * ignored; an empty body is an empty message. Protobuf's own parser accepts more (URL-safe base64).
  */
 final class JsonRequest {
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -73,8 +72,6 @@ final class JsonRequest {
             }
             if (field != null) {
                 set(into, field, value);
-            } else {
-                NewerFields.set(into, name, value);
             }
         }
     }
@@ -166,10 +163,6 @@ final class JsonRequest {
         var known = type.findValueByName(value.textValue());
         if (known != null) {
             return known;
-        }
-        var newer = NewerEnumValues.number(type.getFullName(), value.asText());
-        if (newer.isPresent()) {
-            return type.findValueByNumberCreatingIfUnknown(newer.getAsInt());
         }
         throw new BadJsonException("unknown value " + value + " for enum " + goName(field));
     }

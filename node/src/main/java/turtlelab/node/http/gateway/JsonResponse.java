@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
-import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.Status;
 import org.eclipse.jetty.http.HttpStatus;
 import turtlelab.node.grpc.EtcdError;
@@ -15,14 +14,12 @@ final class JsonResponse {
     private static final JsonFormat.Printer PRINTER =
             JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
 
-    private static final int FRAGMENT_FIELD = 7;
-
     private JsonResponse() {}
 
     /** The response of a unary call. */
     static String of(Message message) {
         try {
-            return NewerEnumValues.withNames(message, PRINTER.print(message));
+            return PRINTER.print(message);
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("cannot serialize a message of unknown type", e);
         }
@@ -30,15 +27,7 @@ final class JsonResponse {
 
     /** One response of a stream. */
     static String line(Message message) {
-        return "{\"result\":" + withFragment(message, of(message)) + "}\n";
-    }
-
-    /** The library's messages lack a field of etcd 3.4. */
-    private static String withFragment(Message message, String json) {
-        return message instanceof WatchResponse
-                        && message.getUnknownFields().hasField(FRAGMENT_FIELD)
-                ? "{\"fragment\":true," + json.substring(1)
-                : json;
+        return "{\"result\":" + of(message) + "}\n";
     }
 
     /** The error response of a unary call. */

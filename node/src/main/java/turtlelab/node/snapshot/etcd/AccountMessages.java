@@ -1,9 +1,16 @@
 package turtlelab.node.snapshot.etcd;
 
+import static turtlelab.node.snapshot.etcd.ProtoValue.bytes;
+import static turtlelab.node.snapshot.etcd.ProtoValue.field;
+
+import com.google.protobuf.ByteString;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import turtlelab.api.Permission.Type;
+import turtlelab.api.Role;
+import turtlelab.api.User;
+import turtlelab.api.UserAddOptions;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.bolt.CorruptBoltException;
 import turtlelab.node.state.auth.AuthUser;
@@ -12,84 +19,66 @@ import turtlelab.node.state.mvcc.KeyRange;
 
 /** A user and a role as etcd stores them. */
 final class AccountMessages {
-    private static final int NAME = 1;
-    private static final int PASSWORD = 2;
-    private static final int ROLES = 3;
-    private static final int OPTIONS = 4;
-    private static final int NO_PASSWORD = 1;
-
-    private static final int PERMISSIONS = 2;
-    private static final int TYPE = 1;
-    private static final int KEY = 2;
-    private static final int END = 3;
-
-    private static final int READ = 0;
-    private static final int WRITE = 1;
-    private static final int BOTH = 2;
 
     private static final Pattern BCRYPT =
             Pattern.compile("\\$2[abxy]?\\$\\d\\d\\$[./A-Za-z0-9]{53}");
 
     private AccountMessages() {}
 
-    static Bytes of(String name, AuthUser user) throws IOException {
-        var options = new ProtoRecord().with(NO_PASSWORD, user.hash().isEmpty() ? 1 : 0);
-        return new ProtoRecord()
-                .with(NAME, Bytes.utf8(name))
-                .with(PASSWORD, Bytes.utf8(user.hash()))
-                .withEach(ROLES, user.roles().stream().map(Bytes::utf8).toList())
-                .withEach(OPTIONS, List.of(options.encoded()))
-                .encoded();
+    static Bytes of(String name, AuthUser user) {
+        return ProtoValue.encode(
+                User.newBuilder()
+                        .setName(ByteString.copyFromUtf8(name))
+                        .setPassword(ByteString.copyFromUtf8(user.hash()))
+                        .addAllRoles(user.roles())
+                        .setOptions(
+                                UserAddOptions.newBuilder().setNoPassword(user.hash().isEmpty())));
     }
 
-    static Bytes of(String name, List<Permission> role) throws IOException {
-        var permissions = new ArrayList<Bytes>();
-        for (var it : role) {
+    static Bytes of(String name, List<Permission> permissions) {
+        var role = Role.newBuilder().setName(ByteString.copyFromUtf8(name));
+        for (var it : permissions) {
             if (it.reads() || it.writes()) {
-                var type =
-                        new ProtoRecord()
-                                .with(TYPE, it.writes() ? (it.reads() ? BOTH : WRITE) : READ);
-                permissions.add(
-                        type.with(KEY, it.range().key()).with(END, it.range().end()).encoded());
+                role.addKeyPermissionBuilder()
+                        .setPermType(
+                                it.writes()
+                                        ? (it.reads() ? Type.READWRITE : Type.WRITE)
+                                        : Type.READ)
+                        .setKey(field(it.range().key()))
+                        .setRangeEnd(field(it.range().end()));
             }
         }
-        return new ProtoRecord()
-                .with(NAME, Bytes.utf8(name))
-                .withEach(PERMISSIONS, permissions)
-                .encoded();
+        return ProtoValue.encode(role);
     }
 
     /**
      * As in etcd, no password matches a value that is not a hash; such a user needs a certificate.
      */
     static AuthUser user(Bytes name, Bytes value, long since) throws IOException {
-        var user = named(name, ProtoRecord.read(value, "a user"));
-        var hash = user.bytes(PASSWORD).utf8();
-        var hasPassword =
-                ProtoRecord.read(user.bytes(OPTIONS), "a user").number(NO_PASSWORD) == 0
-                        && BCRYPT.matcher(hash).matches();
-        return new AuthUser(
-                hasPassword ? hash : "",
-                since,
-                user.each(ROLES).stream().map(Bytes::utf8).toList());
+        var user = ProtoValue.parse(User.parser(), value, "a user");
+        checkName(name, user.getName());
+        var hash = user.getPassword().toStringUtf8();
+        var hasPassword = !user.getOptions().getNoPassword() && BCRYPT.matcher(hash).matches();
+        return new AuthUser(hasPassword ? hash : "", since, List.copyOf(user.getRolesList()));
     }
 
     static List<Permission> role(Bytes name, Bytes value) throws IOException {
-        var role = new ArrayList<Permission>();
-        for (var each : named(name, ProtoRecord.read(value, "a role")).each(PERMISSIONS)) {
-            var it = ProtoRecord.read(each, "a permission");
-            var type = it.number(TYPE);
-            var range = new KeyRange(it.bytes(KEY), it.bytes(END));
-            role.add(
-                    new Permission(
-                            range, type == READ || type == BOTH, type == WRITE || type == BOTH));
-        }
-        return role;
+        var role = ProtoValue.parse(Role.parser(), value, "a role");
+        checkName(name, role.getName());
+        return role.getKeyPermissionList().stream().map(AccountMessages::permission).toList();
+    }
+
+    private static Permission permission(turtlelab.api.Permission stored) {
+        var type = stored.getPermType();
+        return new Permission(
+                new KeyRange(bytes(stored.getKey()), bytes(stored.getRangeEnd())),
+                type == Type.READ || type == Type.READWRITE,
+                type == Type.WRITE || type == Type.READWRITE);
     }
 
     /** Names are stored as strings, so two that are not valid UTF-8 could collide. */
-    private static ProtoRecord named(Bytes name, ProtoRecord account) throws IOException {
-        if (!account.bytes(NAME).equals(name)) {
+    private static void checkName(Bytes name, ByteString stored) throws IOException {
+        if (!bytes(stored).equals(name)) {
             throw new CorruptBoltException(
                     "the account " + name.utf8() + " is stored under a different name");
         }
@@ -99,6 +88,5 @@ final class AccountMessages {
                             + name.utf8()
                             + " is not valid UTF-8: delete it in etcd");
         }
-        return account;
     }
 }

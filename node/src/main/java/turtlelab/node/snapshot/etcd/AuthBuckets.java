@@ -1,9 +1,11 @@
 package turtlelab.node.snapshot.etcd;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import turtlelab.api.StoredLogins;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.bolt.BoltSink;
 import turtlelab.node.bolt.CorruptBoltException;
@@ -21,12 +23,6 @@ final class AuthBuckets {
     private static final Bytes REVISION = Bytes.utf8("authRevision");
     private static final Bytes ON = Bytes.wrap(new byte[] {1});
     private static final Bytes OFF = Bytes.wrap(new byte[] {0});
-
-    private static final int AS_OF = 1;
-    private static final int DISABLED_AT = 2;
-    private static final int USERS = 3;
-    private static final int NAME = 1;
-    private static final int SINCE = 2;
 
     private final Map<Bytes, Bytes> users = new LinkedHashMap<>();
     private final Map<Bytes, Bytes> roles = new LinkedHashMap<>();
@@ -51,17 +47,17 @@ final class AuthBuckets {
     }
 
     /** The token revisions, which etcd's format cannot hold. */
-    static Bytes logins(Accounts accounts) throws IOException {
-        var users = new ArrayList<Bytes>();
+    static Bytes logins(Accounts accounts) {
+        var logins =
+                StoredLogins.newBuilder()
+                        .setAuthRevision(accounts.revision())
+                        .setDisabledAt(accounts.disabledAt());
         for (var name : accounts.userNames()) {
-            var since = accounts.user(name).orElseThrow().since();
-            users.add(new ProtoRecord().with(NAME, Bytes.utf8(name)).with(SINCE, since).encoded());
+            logins.addUsersBuilder()
+                    .setName(ByteString.copyFromUtf8(name))
+                    .setSince(accounts.user(name).orElseThrow().since());
         }
-        return new ProtoRecord()
-                .with(AS_OF, accounts.revision())
-                .with(DISABLED_AT, accounts.disabledAt())
-                .withEach(USERS, users)
-                .encoded();
+        return ProtoValue.encode(logins);
     }
 
     void readHeader(Bytes key, Bytes value) throws CorruptBoltException {
@@ -88,11 +84,13 @@ final class AuthBuckets {
      * @param stored the result of {@link #logins}; empty if none was stored
      */
     void finish(Bytes stored, StateSnapshotSink sink) throws IOException {
-        var read = ProtoRecord.read(stored, "the list of logins");
-        var logins = read.number(AS_OF) == revision ? read : new ProtoRecord();
-        var since = since(logins);
+        var read = ProtoValue.parse(StoredLogins.parser(), stored, "the list of logins");
+        var logins = read.getAuthRevision() == revision ? read : StoredLogins.getDefaultInstance();
+        var since = new HashMap<Bytes, Long>();
+        logins.getUsersList()
+                .forEach(it -> since.put(ProtoValue.bytes(it.getName()), it.getSince()));
         var rows = new AccountRows(sink);
-        rows.header(enabled, revision, logins.number(DISABLED_AT));
+        rows.header(enabled, revision, logins.getDisabledAt());
         for (var it : roles.entrySet()) {
             rows.role(it.getKey().utf8(), AccountMessages.role(it.getKey(), it.getValue()));
         }
@@ -102,14 +100,5 @@ final class AuthBuckets {
                     AccountMessages.user(name, it.getValue(), since.getOrDefault(name, revision));
             rows.user(name.utf8(), user);
         }
-    }
-
-    private static Map<Bytes, Long> since(ProtoRecord logins) throws IOException {
-        var since = new LinkedHashMap<Bytes, Long>();
-        for (var each : logins.each(USERS)) {
-            var user = ProtoRecord.read(each, "the list of logins");
-            since.put(user.bytes(NAME), user.number(SINCE));
-        }
-        return since;
     }
 }

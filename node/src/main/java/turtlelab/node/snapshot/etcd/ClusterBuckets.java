@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import turtlelab.api.AlarmMember;
+import turtlelab.api.AlarmType;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.bolt.BoltSink;
@@ -20,10 +22,6 @@ import turtlelab.node.state.alarm.RaisedAlarm;
  * cluster has new members.
  */
 final class ClusterBuckets {
-    private static final int MEMBER = 1;
-    private static final int KIND = 2;
-    private static final int NOSPACE = 1;
-    private static final int CORRUPT = 2;
 
     private ClusterBuckets() {}
 
@@ -32,25 +30,25 @@ final class ClusterBuckets {
         for (var it : alarms) {
             var kind =
                     switch (it.alarm()) {
-                        case NOSPACE -> NOSPACE;
-                        case CORRUPT -> CORRUPT;
+                        case NOSPACE -> AlarmType.NOSPACE;
+                        case CORRUPT -> AlarmType.CORRUPT;
                     };
-            var key = new ProtoRecord().with(MEMBER, it.member().value()).with(KIND, kind);
-            entries.put(key.encoded(), Bytes.EMPTY);
+            var key = AlarmMember.newBuilder().setMemberID(it.member().value()).setAlarm(kind);
+            entries.put(ProtoValue.encode(key), Bytes.EMPTY);
         }
         write(entries, bucket);
     }
 
     /** A warning about the data, if the alarm implies one. */
     static Optional<String> warning(Bytes alarm) throws IOException {
-        var it = ProtoRecord.read(alarm, "an alarm");
-        if (it.number(KIND) != CORRUPT) {
+        var it = ProtoValue.parse(AlarmMember.parser(), alarm, "an alarm");
+        if (it.getAlarm() != AlarmType.CORRUPT) {
             return Optional.empty();
         }
         return Optional.of(
                 ("member %s had the alarm CORRUPT: if this file is from that member, its data may"
                                 + " be corrupt")
-                        .formatted(new MemberId(it.number(MEMBER))));
+                        .formatted(new MemberId(it.getMemberID())));
     }
 
     static void writeVersion(String version, BoltSink bucket) throws IOException {

@@ -1,5 +1,8 @@
 package turtlelab.node.snapshot.etcd;
 
+import static turtlelab.node.snapshot.etcd.ProtoValue.bytes;
+import static turtlelab.node.snapshot.etcd.ProtoValue.field;
+
 import java.io.IOException;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.bolt.BoltSink;
@@ -18,12 +21,6 @@ import turtlelab.node.storage.StorageTable;
  * etcdutl snapshot restore --bump-revision} does the same.
  */
 final class KeyBucket {
-    private static final int KEY = 1;
-    private static final int CREATED = 2;
-    private static final int MODIFIED = 3;
-    private static final int VERSION = 4;
-    private static final int VALUE = 5;
-    private static final int LEASE = 6;
 
     private final StateSnapshotSink sink;
     private long last;
@@ -51,17 +48,17 @@ final class KeyBucket {
         }
     }
 
-    private static ProtoRecord message(Version version) {
+    private static ProtoValue message(Version version) {
         var it = version.keyValue();
-        var protoRecord = new ProtoRecord().with(KEY, it.key());
-        return PackedRevision.isDeletion(version.packed())
-                ? protoRecord
-                : protoRecord
-                        .with(CREATED, it.createRevision())
-                        .with(MODIFIED, it.modRevision())
-                        .with(VERSION, it.version())
-                        .with(VALUE, it.value())
-                        .with(LEASE, it.lease());
+        var stored = turtlelab.api.KeyValue.newBuilder().setKey(field(it.key()));
+        if (!PackedRevision.isDeletion(version.packed())) {
+            stored.setCreateRevision(it.createRevision())
+                    .setModRevision(it.modRevision())
+                    .setVersion(it.version())
+                    .setValue(field(it.value()))
+                    .setLease(it.lease());
+        }
+        return new ProtoValue(stored.build());
     }
 
     void read(Bytes key, Bytes value) throws IOException {
@@ -97,15 +94,15 @@ final class KeyBucket {
     }
 
     private static KeyValue keyValue(long packed, Bytes value) throws IOException {
-        var in = ProtoRecord.read(value, "a version of a key");
+        var in = ProtoValue.parse(turtlelab.api.KeyValue.parser(), value, "a version of a key");
         var it =
                 new KeyValue(
-                        in.bytes(KEY),
-                        in.bytes(VALUE),
-                        in.number(CREATED),
-                        in.number(MODIFIED),
-                        in.number(VERSION),
-                        in.number(LEASE));
+                        bytes(in.getKey()),
+                        bytes(in.getValue()),
+                        in.getCreateRevision(),
+                        in.getModRevision(),
+                        in.getVersion(),
+                        in.getLease());
         var main = PackedRevision.mainOf(packed);
         if (it.key().isEmpty() || !(PackedRevision.isDeletion(packed) || isPutAt(main, it))) {
             throw new CorruptBoltException("a change does not fit its revision " + main);

@@ -1,6 +1,7 @@
 package turtlelab.node.snapshot.etcd;
 
 import java.io.IOException;
+import turtlelab.api.StoredLease;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.bolt.BoltSink;
 import turtlelab.node.bolt.CorruptBoltException;
@@ -13,29 +14,25 @@ import turtlelab.node.storage.StorageTable;
  * leader resets each lease to its full TTL.
  */
 final class LeaseBucket {
-    private static final int ID = 1;
-    private static final int TTL = 2;
 
     private LeaseBucket() {}
 
     static void write(StorageTable.Entries leases, BoltSink bucket) throws IOException {
         while (leases.next()) {
             var lease =
-                    new ProtoRecord()
-                            .with(ID, leases.key().asByteBuffer().getLong())
-                            .with(TTL, leases.value().asByteBuffer().getLong());
-            bucket.entry(leases.key(), lease.encoded());
+                    StoredLease.newBuilder()
+                            .setId(leases.key().asByteBuffer().getLong())
+                            .setTtl(leases.value().asByteBuffer().getLong());
+            bucket.entry(leases.key(), ProtoValue.encode(lease));
         }
     }
 
     static void read(Bytes key, Bytes value, StateSnapshotSink table) throws IOException {
-        var lease = ProtoRecord.read(value, "a lease");
-        var id = lease.number(ID);
-        if (id == 0
-                || !key.equals(Bytes.of(id))
-                || lease.number(TTL) > LeaseStore.MAX_TTL_SECONDS) {
+        var lease = ProtoValue.parse(StoredLease.parser(), value, "a lease");
+        var id = lease.getId();
+        if (id == 0 || !key.equals(Bytes.of(id)) || lease.getTtl() > LeaseStore.MAX_TTL_SECONDS) {
             throw new CorruptBoltException("the lease " + key + " has an invalid id or TTL");
         }
-        table.entry(key, Bytes.of(lease.number(TTL)));
+        table.entry(key, Bytes.of(lease.getTtl()));
     }
 }

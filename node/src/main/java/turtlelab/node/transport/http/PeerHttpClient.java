@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import turtlelab.common.http.SimpleHttp;
 import turtlelab.node.base.ClusterId;
 import turtlelab.node.base.HttpUrl;
 import turtlelab.node.base.MemberId;
@@ -148,7 +149,7 @@ public final class PeerHttpClient
                 });
     }
 
-    private static Optional<ClusterInfo> parseCluster(PeerRequest.Response response) {
+    private static Optional<ClusterInfo> parseCluster(SimpleHttp.Reply response) {
         var cluster = id(response.clusterId());
         // An empty list comes from a member that is still joining and knows nothing yet.
         var members = PeerMembersJson.read(response.body()).filter(list -> !list.isEmpty());
@@ -165,7 +166,7 @@ public final class PeerHttpClient
         }
     }
 
-    private static Reply reply(PeerRequest.Response response) {
+    private static Reply reply(SimpleHttp.Reply response) {
         if (response.status() == 200) {
             return new Reply(true, Optional.empty());
         }

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import turtlelab.common.flags.NodeFlag;
+import turtlelab.common.flags.NodeFlags;
 import turtlelab.node.app.NodeConfig;
 
 /** etcd's YAML file, with the keys and values of its samples among others. */

@@ -9,6 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import turtlelab.common.flags.NodeFlag;
+import turtlelab.common.flags.NodeFlags;
 
 final class FlagParserTest {
     @Test
@@ -80,7 +82,7 @@ final class FlagParserTest {
     @ParameterizedTest
     @MethodSource("everyFlag")
     void everyDefaultIsAValueOfItsKind(NodeFlag flag) {
-        assertThat(flag.kind().parseError(flag.defaultText())).isEmpty();
+        assertThat(FlagValidator.parseError(flag.kind(), flag.defaultText())).isEmpty();
         assertThat(NodeFlags.ofVariable(flag.variable())).contains(flag);
     }
 

@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import turtlelab.common.flags.NodeFlag;
+import turtlelab.common.flags.NodeFlags;
 import turtlelab.node.architecture.Repository;
 
 /** Tests that the manual lists the same flags as the program's help. */

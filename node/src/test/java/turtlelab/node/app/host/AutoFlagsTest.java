@@ -115,10 +115,6 @@ class AutoFlagsTest {
                         + " clustering",
                 "--auto --wal-dir=/x|cannot be combined with automatic clustering",
                 "--seeds=ftp://x:1|--seeds: ",
-                "--seeds=https://x:1|--seeds https://x:1: automatic joining works over http://"
-                        + " only",
-                "--server-urls=https://127.0.0.1:1|--server-urls https://127.0.0.1:1: automatic"
-                        + " joining works over http:// only",
                 "--client-urls=127.0.0.1:5 --server-urls=127.0.0.1:5|both have http://127.0.0.1:5"
             })
     void invalidFlagsAreRejectedWithTheFix(String args, String refusal) {

@@ -1,7 +1,9 @@
 package turtlelab.node.app.host;
 
+import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import turtlelab.common.client.ClientCredentials;
 import turtlelab.node.app.auto.ServerLauncher;
 
 /** A barrier between a host and its launcher: no server starts while it is closed. */
@@ -18,6 +20,11 @@ final class StartBarrier {
 
     ServerLauncher wrap(ServerLauncher serverLauncher) {
         return new ServerLauncher() {
+            @Override
+            public ClientCredentials credentials() throws IOException {
+                return serverLauncher.credentials();
+            }
+
             @Override
             public boolean hasData() throws Exception {
                 return serverLauncher.hasData();

@@ -10,8 +10,6 @@ import static turtlelab.node.base.Eventually.eventually;
 
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
-import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.WatchGrpc;
 import io.grpc.netty.GrpcSslContexts;
 import java.io.IOException;
 import java.net.URI;
@@ -29,7 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import turtlelab.common.base.SimpleHttp;
+import turtlelab.api.KVGrpc;
+import turtlelab.api.WatchGrpc;
+import turtlelab.common.http.SimpleHttp;
 import turtlelab.node.app.TestNode;
 
 /** Regression tests for etcd's past authorization vulnerabilities, and related cases. */

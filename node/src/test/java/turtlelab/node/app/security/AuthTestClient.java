@@ -21,13 +21,15 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.regex.Pattern;
+import javax.net.ssl.HttpsURLConnection;
 import turtlelab.common.base.Json;
-import turtlelab.common.base.SimpleHttp;
+import turtlelab.common.http.SimpleHttp;
 import turtlelab.common.tls.Tls;
 
 /**
@@ -90,7 +92,7 @@ record AuthTestClient(String url, Tls tls, String token) {
     }
 
     BufferedReader openStream(String path, String request) throws IOException {
-        var connection = tls.open(URI.create(url + "/v3/" + path));
+        var connection = open(tls, url + "/v3/" + path);
         connection.setReadTimeout((int) TIMEOUT.toMillis());
         connection.setRequestProperty("Grpc-Metadata-Token", token);
         connection.setDoOutput(true);
@@ -177,5 +179,14 @@ record AuthTestClient(String url, Tls tls, String token) {
         postOk("kv/put", "{'key':<secret>,'lease':7}");
         postOk("auth/enable", "{}");
         return as("root");
+    }
+
+    /** The JDK's client, which is independent of the product's. */
+    static HttpURLConnection open(Tls tls, String url) throws IOException {
+        var connection = (HttpURLConnection) URI.create(url).toURL().openConnection();
+        if (connection instanceof HttpsURLConnection secure) {
+            secure.setSSLSocketFactory(tls.context().getSocketFactory());
+        }
+        return connection;
     }
 }

@@ -10,7 +10,6 @@ import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -237,7 +236,7 @@ class CertificateValidationTest {
 
     private static String rejection(String url) {
         try {
-            var connection = new TlsFiles("", "", file("ca.pem")).read().open(URI.create(url));
+            var connection = AuthTestClient.open(new TlsFiles("", "", file("ca.pem")).read(), url);
             connection.setReadTimeout((int) AuthTestClient.TIMEOUT.toMillis());
             connection.getInputStream().close();
             return "";

@@ -6,14 +6,6 @@ import static turtlelab.node.app.security.AuthTestClient.DENIED;
 import static turtlelab.node.app.security.AuthTestClient.INVALID;
 import static turtlelab.node.app.security.AuthTestClient.NO_USER;
 
-import io.etcd.jetcd.api.AuthGrpc;
-import io.etcd.jetcd.api.ClusterGrpc;
-import io.etcd.jetcd.api.ElectionGrpc;
-import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.LeaseGrpc;
-import io.etcd.jetcd.api.MaintenanceGrpc;
-import io.etcd.jetcd.api.WatchGrpc;
-import io.etcd.jetcd.api.lock.LockGrpc;
 import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,27 +22,30 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import turtlelab.api.AuthGrpc;
+import turtlelab.api.ClusterGrpc;
+import turtlelab.api.ElectionGrpc;
+import turtlelab.api.KVGrpc;
+import turtlelab.api.LeaseGrpc;
+import turtlelab.api.LockGrpc;
+import turtlelab.api.MaintenanceGrpc;
+import turtlelab.api.WatchGrpc;
 import turtlelab.node.app.TestNode;
-import turtlelab.node.grpc.auth.AuthStatus;
-import turtlelab.node.grpc.lease.LeaseListing;
 
 @DisplayName("CVE-2026-33413: every call with every right, through both doors")
 class RpcAuthorizationTest {
-    /** Progress is an RPC that only the library defines; etcd does not have it. */
     private static final Map<String, MethodDescriptor<?, ?>> CALLS =
-            Stream.concat(
-                            Stream.of(
-                                            KVGrpc.getServiceDescriptor(),
-                                            WatchGrpc.getServiceDescriptor(),
-                                            LeaseGrpc.getServiceDescriptor(),
-                                            LockGrpc.getServiceDescriptor(),
-                                            ElectionGrpc.getServiceDescriptor(),
-                                            ClusterGrpc.getServiceDescriptor(),
-                                            MaintenanceGrpc.getServiceDescriptor(),
-                                            AuthGrpc.getServiceDescriptor())
-                                    .flatMap(it -> it.getMethods().stream())
-                                    .filter(it -> !it.equals(WatchGrpc.getProgressMethod())),
-                            Stream.of(LeaseListing.method(), AuthStatus.method()))
+            Stream.of(
+                            KVGrpc.getServiceDescriptor(),
+                            WatchGrpc.getServiceDescriptor(),
+                            LeaseGrpc.getServiceDescriptor(),
+                            LockGrpc.getServiceDescriptor(),
+                            ElectionGrpc.getServiceDescriptor(),
+                            ClusterGrpc.getServiceDescriptor(),
+                            MaintenanceGrpc.getServiceDescriptor(),
+                            AuthGrpc.getServiceDescriptor())
+                    .flatMap(it -> it.getMethods().stream())
+                    .filter(it -> !it.getBareMethodName().matches("RangeStream|Downgrade"))
                     .collect(Collectors.toMap(MethodDescriptor::getBareMethodName, it -> it));
 
     private static final Map<String, AuthTestClient> CLIENTS = new LinkedHashMap<>();

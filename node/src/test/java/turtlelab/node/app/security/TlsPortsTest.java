@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.etcd.jetcd.api.KVGrpc;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
-import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,6 +30,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.api.KVGrpc;
 import turtlelab.common.base.Json;
 import turtlelab.common.tls.TestCa;
 import turtlelab.common.tls.Tls;
@@ -315,7 +314,7 @@ class TlsPortsTest {
 
     @Test
     void grpcOverHttp1IsAnsweredWithTheReason() throws Exception {
-        var call = good.tls().open(URI.create(good.url() + "/etcdserverpb.KV/Put"));
+        var call = AuthTestClient.open(good.tls(), good.url() + "/etcdserverpb.KV/Put");
         call.setReadTimeout((int) AuthTestClient.TIMEOUT.toMillis());
         call.setRequestProperty("Content-Type", "application/grpc");
         call.setDoOutput(true);

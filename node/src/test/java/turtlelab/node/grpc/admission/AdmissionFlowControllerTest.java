@@ -3,10 +3,10 @@ package turtlelab.node.grpc.admission;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.PutRequest;
-import io.etcd.jetcd.api.PutResponse;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import turtlelab.api.PutRequest;
+import turtlelab.api.PutResponse;
 import turtlelab.node.http.TestPort;
 
 /**

@@ -1,11 +1,11 @@
 package turtlelab.node.http.gateway;
 
-import io.etcd.jetcd.api.LeaseGrpc;
-import io.etcd.jetcd.api.LeaseKeepAliveRequest;
-import io.etcd.jetcd.api.LeaseKeepAliveResponse;
 import io.grpc.Metadata;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import turtlelab.api.LeaseGrpc;
+import turtlelab.api.LeaseKeepAliveRequest;
+import turtlelab.api.LeaseKeepAliveResponse;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.stream.RequireLeaderFilter;
 import turtlelab.node.grpc.stream.ResponseSink;

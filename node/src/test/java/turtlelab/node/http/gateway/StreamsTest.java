@@ -3,9 +3,6 @@ package turtlelab.node.http.gateway;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcd.jetcd.api.LeaseGrpc;
-import io.etcd.jetcd.api.LeaseKeepAliveRequest;
-import io.etcd.jetcd.api.LeaseKeepAliveResponse;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -33,6 +30,9 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import turtlelab.api.LeaseGrpc;
+import turtlelab.api.LeaseKeepAliveRequest;
+import turtlelab.api.LeaseKeepAliveResponse;
 import turtlelab.node.grpc.stream.RequireLeaderFilter;
 
 /** Tests the contract of both stream transports: gRPC and chunked JSON. */

@@ -3,9 +3,12 @@ package turtlelab.node.snapshot.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
-import java.util.List;
+import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
+import turtlelab.api.StoredLogins;
+import turtlelab.api.User;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.state.ReplicatedState;
 import turtlelab.node.state.StateRestorer;
@@ -58,7 +61,7 @@ class EtcdImportTest {
         in(EtcdBucket.LEASE)
                 .entry(
                         Bytes.of(7),
-                        new ProtoRecord().with(1, 7).with(2, 600).with(3, 20).encoded());
+                        Bytes.wrap(HexFormat.of().parseHex("080710d8041814"))); // 20 of 600 s left
         in(EtcdBucket.META).entry(Bytes.utf8("confState"), Bytes.utf8("{\"voters\":[1]}"));
         file.entry(EtcdBucket.STORAGE_VERSION, Bytes.utf8("3.6.0"));
         file.entry(Bytes.utf8("term"), Bytes.of(2));
@@ -90,14 +93,14 @@ class EtcdImportTest {
 
     @Test
     void storedTokenRevisionsAreIgnoredOnceEtcdHasChangedAnAccount() throws IOException {
-        var ada = new ProtoRecord().with(1, Bytes.utf8("ada"));
-        var noted = new ProtoRecord().with(1, Bytes.utf8("ada")).with(2, 2).encoded();
+        var ada = User.newBuilder().setName(ByteString.copyFromUtf8("ada"));
+        var logins = StoredLogins.newBuilder().setAuthRevision(5);
+        logins.addUsersBuilder().setName(ada.getName()).setSince(2);
         var auth = new AuthBuckets();
         auth.readHeader(Bytes.utf8("authRevision"), Bytes.of(6));
-        auth.readUser(Bytes.utf8("ada"), ada.encoded());
+        auth.readUser(Bytes.utf8("ada"), ProtoValue.encode(ada));
 
-        auth.finish(
-                new ProtoRecord().with(1, 5).withEach(3, List.of(noted)).encoded(), stateRestorer);
+        auth.finish(ProtoValue.encode(logins), stateRestorer);
 
         assertThat(ReplicatedState.open(storage).accounts().user("ada").orElseThrow().since())
                 .isEqualTo(6);
@@ -119,11 +122,11 @@ class EtcdImportTest {
     }
 
     private static Bytes put(long revision) throws IOException {
-        return new ProtoRecord()
-                .with(1, Bytes.utf8("k"))
-                .with(2, 2)
-                .with(3, revision)
-                .with(4, revision - 1)
-                .encoded();
+        return ProtoValue.encode(
+                turtlelab.api.KeyValue.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("k"))
+                        .setCreateRevision(2)
+                        .setModRevision(revision)
+                        .setVersion(revision - 1));
     }
 }

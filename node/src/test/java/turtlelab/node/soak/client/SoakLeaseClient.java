@@ -1,9 +1,6 @@
 package turtlelab.node.soak.client;
 
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.LeaseGrantRequest;
-import io.etcd.jetcd.api.LeaseRevokeRequest;
-import io.etcd.jetcd.api.PutRequest;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -11,6 +8,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
+import turtlelab.api.LeaseGrantRequest;
+import turtlelab.api.LeaseRevokeRequest;
+import turtlelab.api.PutRequest;
 import turtlelab.node.soak.cluster.MemberDump;
 import turtlelab.node.soak.cluster.SoakCluster;
 

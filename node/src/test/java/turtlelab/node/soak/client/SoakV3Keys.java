@@ -1,15 +1,15 @@
 package turtlelab.node.soak.client;
 
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.Compare;
-import io.etcd.jetcd.api.DeleteRangeRequest;
-import io.etcd.jetcd.api.PutRequest;
-import io.etcd.jetcd.api.RangeRequest;
-import io.etcd.jetcd.api.RequestOp;
-import io.etcd.jetcd.api.TxnRequest;
 import io.grpc.StatusRuntimeException;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import turtlelab.api.Compare;
+import turtlelab.api.DeleteRangeRequest;
+import turtlelab.api.PutRequest;
+import turtlelab.api.RangeRequest;
+import turtlelab.api.RequestOp;
+import turtlelab.api.TxnRequest;
 import turtlelab.node.soak.cluster.SoakCluster;
 import turtlelab.node.soak.cluster.SoakKeyState;
 

@@ -3,12 +3,12 @@ package turtlelab.node.soak.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.HashKVRequest;
-import io.etcd.jetcd.api.HashRequest;
-import io.etcd.jetcd.api.RangeRequest;
 import java.io.IOException;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import turtlelab.api.HashKVRequest;
+import turtlelab.api.HashRequest;
+import turtlelab.api.RangeRequest;
 
 /**
  * A dump of one member's local data.

@@ -1,7 +1,7 @@
 package turtlelab.node.soak.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.etcd.jetcd.api.KeyValue;
+import turtlelab.api.KeyValue;
 
 /**
  * The state of a key in either key space.

@@ -1,9 +1,5 @@
 package turtlelab.node.soak.cluster;
 
-import io.etcd.jetcd.api.ClusterGrpc;
-import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.LeaseGrpc;
-import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
@@ -16,6 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import turtlelab.api.ClusterGrpc;
+import turtlelab.api.KVGrpc;
+import turtlelab.api.LeaseGrpc;
+import turtlelab.api.MaintenanceGrpc;
 import turtlelab.node.app.TestNode;
 import turtlelab.node.app.TurtledProcess;
 

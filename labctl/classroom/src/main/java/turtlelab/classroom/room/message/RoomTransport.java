@@ -3,7 +3,7 @@ package turtlelab.classroom.room.message;
 import java.io.IOException;
 import java.time.Duration;
 import turtlelab.classroom.web.WebException;
-import turtlelab.common.base.SimpleHttp;
+import turtlelab.common.http.SimpleHttp;
 
 /** A transport for requests to a room. */
 public interface RoomTransport {

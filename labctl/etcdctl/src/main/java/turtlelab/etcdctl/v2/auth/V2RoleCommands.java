@@ -4,9 +4,9 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import turtlelab.common.text.GoText;
 import turtlelab.etcdctl.flag.CtlException;
 import turtlelab.etcdctl.flag.ParsedFlags;
-import turtlelab.etcdctl.format.GoText;
 import turtlelab.etcdctl.http.LightJson;
 import turtlelab.etcdctl.v2.client.V2Invocation;
 

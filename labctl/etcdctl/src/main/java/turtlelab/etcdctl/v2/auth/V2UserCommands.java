@@ -4,8 +4,8 @@ import java.io.PrintStream;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
+import turtlelab.common.text.GoText;
 import turtlelab.etcdctl.flag.CtlException;
-import turtlelab.etcdctl.format.GoText;
 import turtlelab.etcdctl.v2.client.V2Invocation;
 
 /** {@code user add|get|list|remove|grant|revoke|passwd}. */

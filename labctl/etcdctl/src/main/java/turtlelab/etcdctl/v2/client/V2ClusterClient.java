@@ -11,7 +11,6 @@ import turtlelab.etcdctl.client.EndpointResolver;
 import turtlelab.etcdctl.client.V2MemberInfo;
 import turtlelab.etcdctl.http.HttpTransport;
 import turtlelab.etcdctl.http.LightJson;
-import turtlelab.etcdctl.http.LongPollTransport;
 import turtlelab.etcdctl.http.NoReplyException;
 import turtlelab.etcdctl.http.V2HttpRequest;
 import turtlelab.etcdctl.http.V2Reply;
@@ -37,7 +36,6 @@ public final class V2ClusterClient {
     private final Consumer<String> debug;
     private EndpointResolver resolver;
     private int first;
-    private Optional<LongPollTransport> longPoll = Optional.empty();
 
     /**
      * Creates a client.
@@ -100,9 +98,7 @@ public final class V2ClusterClient {
     /** Opens a long poll with failover and returns once the headers arrive. No deadline applies. */
     public V2StreamingReply watch(V2HttpRequest request)
             throws V2UnavailableException, InterruptedException {
-        var poll = longPoll.orElseGet(() -> new LongPollTransport(transport));
-        longPoll = Optional.of(poll);
-        return withFailover(request, it -> poll.send(it, request));
+        return withFailover(request, it -> transport.longPoll(it, request));
     }
 
     /** A request to one endpoint. */

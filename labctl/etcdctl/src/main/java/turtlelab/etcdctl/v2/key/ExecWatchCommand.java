@@ -3,9 +3,9 @@ package turtlelab.etcdctl.v2.key;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import turtlelab.common.base.ShutdownHook;
 import turtlelab.etcdctl.flag.CtlException;
 import turtlelab.etcdctl.process.ChildCommand;
-import turtlelab.etcdctl.process.ExitZeroOnSignal;
 import turtlelab.etcdctl.v2.client.V2Invocation;
 
 /**
@@ -30,7 +30,7 @@ public final class ExecWatchCommand {
             throw new CtlException(FAILED, "Error:  key and command to exec required");
         }
         var watch = new V2ResumingWatch(v2Invocation, v2Invocation.args().getFirst());
-        try (var _ = new ExitZeroOnSignal()) {
+        try (var _ = ShutdownHook.exitingWithZero()) {
             while (true) {
                 var change = watch.next();
                 if (change.node().isDir()) {

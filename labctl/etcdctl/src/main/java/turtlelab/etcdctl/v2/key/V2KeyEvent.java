@@ -1,7 +1,7 @@
 package turtlelab.etcdctl.v2.key;
 
 import java.util.Optional;
-import turtlelab.etcdctl.format.GoText;
+import turtlelab.common.text.GoText;
 import turtlelab.etcdctl.http.LightJson;
 
 /**

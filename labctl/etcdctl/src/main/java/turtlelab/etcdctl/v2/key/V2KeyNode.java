@@ -2,7 +2,7 @@ package turtlelab.etcdctl.v2.key;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import turtlelab.etcdctl.format.GoText;
+import turtlelab.common.text.GoText;
 import turtlelab.etcdctl.http.LightJson;
 
 /**

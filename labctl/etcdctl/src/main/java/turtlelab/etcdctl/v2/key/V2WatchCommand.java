@@ -1,7 +1,7 @@
 package turtlelab.etcdctl.v2.key;
 
+import turtlelab.common.base.ShutdownHook;
 import turtlelab.etcdctl.flag.CtlException;
-import turtlelab.etcdctl.process.ExitZeroOnSignal;
 import turtlelab.etcdctl.v2.client.V2Invocation;
 
 /** {@code watch}: waits for a change of a key and writes it; with {@code --forever}, for all. */
@@ -26,7 +26,7 @@ public final class V2WatchCommand {
             throw new CtlException(1, "Error:  key required");
         }
         var watch = new V2ResumingWatch(v2Invocation, v2Invocation.args().getFirst());
-        try (var _ = new ExitZeroOnSignal()) {
+        try (var _ = ShutdownHook.exitingWithZero()) {
             boolean isEnough;
             do {
                 isEnough = write(watch.next()) && !v2Invocation.flags().isOn("forever");

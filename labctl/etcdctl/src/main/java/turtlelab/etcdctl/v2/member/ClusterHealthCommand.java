@@ -9,6 +9,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.InParallel;
+import turtlelab.common.base.ShutdownHook;
 import turtlelab.common.quorum.Voters;
 import turtlelab.etcdctl.client.V2MemberInfo;
 import turtlelab.etcdctl.flag.CtlException;
@@ -16,7 +17,6 @@ import turtlelab.etcdctl.http.LightJson;
 import turtlelab.etcdctl.http.NoReplyException;
 import turtlelab.etcdctl.http.V2HttpRequest;
 import turtlelab.etcdctl.http.V2Reply;
-import turtlelab.etcdctl.process.ExitZeroOnSignal;
 import turtlelab.etcdctl.v2.client.V2ClusterClient;
 import turtlelab.etcdctl.v2.client.V2Invocation;
 import turtlelab.etcdctl.v2.client.V2UnavailableException;
@@ -56,7 +56,7 @@ public final class ClusterHealthCommand {
             if (!isHealthy(members)) throw new CtlException(NOT_HEALTHY, "");
             return;
         }
-        try (var _ = new ExitZeroOnSignal()) {
+        try (var _ = ShutdownHook.exitingWithZero()) {
             while (!out.checkError()) {
                 isHealthy(members);
                 out.print("\nnext check after 10 second...\n\n");

@@ -1,12 +1,12 @@
 package turtlelab.etcdctl.v3.auth;
 
 import java.util.Optional;
+import turtlelab.common.client.ClientCredentials;
+import turtlelab.common.client.Login;
 import turtlelab.common.tls.CaTrustManager;
 import turtlelab.common.tls.Tls;
 import turtlelab.common.tls.TlsFileException;
 import turtlelab.common.tls.TlsFiles;
-import turtlelab.etcdctl.client.CtlCredentials;
-import turtlelab.etcdctl.client.LoginInterceptor;
 import turtlelab.etcdctl.context.PasswordPrompt;
 import turtlelab.etcdctl.flag.ParsedFlags;
 import turtlelab.etcdctl.v3.CtlErrors;
@@ -14,16 +14,16 @@ import turtlelab.etcdctl.v3.CtlErrors;
 /** A reader of the TLS and user flags. */
 public record AccessFlags(ParsedFlags flags) {
     /** Returns the cluster's credentials, prompting for a missing password. */
-    public CtlCredentials access(PasswordPrompt prompt) {
+    public ClientCredentials access(PasswordPrompt prompt) {
         return access("", login("", prompt));
     }
 
     /** Returns the credentials for a mirror's destination. */
-    public CtlCredentials toDestination(PasswordPrompt prompt) {
+    public ClientCredentials toDestination(PasswordPrompt prompt) {
         return access("dest-", login("dest-", prompt));
     }
 
-    private CtlCredentials access(String prefix, Optional<LoginInterceptor> login) {
+    private ClientCredentials access(String prefix, Optional<Login> login) {
         var files =
                 new TlsFiles(file(prefix + "cert"), file(prefix + "key"), file(prefix + "cacert"));
         boolean prefersTls =
@@ -33,7 +33,8 @@ public record AccessFlags(ParsedFlags flags) {
                     files.trustManager(
                             flags.isOn(prefix + "insecure-skip-tls-verify"),
                             CaTrustManager.ChainPolicy.NONE);
-            return new CtlCredentials(new Tls(files.identity(), trust), prefersTls, login);
+            var tls = new Tls(files.identity(), trust);
+            return new ClientCredentials(tls, tls, prefersTls, login);
         } catch (TlsFileException e) {
             throw CtlErrors.badArguments(String.valueOf(e.getMessage()));
         }
@@ -46,7 +47,7 @@ public record AccessFlags(ParsedFlags flags) {
         return flags.text(flag, "");
     }
 
-    private Optional<LoginInterceptor> login(String prefix, PasswordPrompt prompt) {
+    private Optional<Login> login(String prefix, PasswordPrompt prompt) {
         var user = flags.text(prefix + "user", "");
         var password = flags.text(prefix + "password", "");
         if (!user.isEmpty() && password.isEmpty()) {
@@ -57,6 +58,6 @@ public record AccessFlags(ParsedFlags flags) {
         }
         return user.isEmpty() || password.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new LoginInterceptor(user, password));
+                : Optional.of(new Login(user, password));
     }
 }

@@ -1,9 +1,9 @@
 package turtlelab.etcdctl.v3.auth;
 
 import com.google.protobuf.Message;
-import io.etcd.jetcd.api.AuthGrpc;
 import java.util.List;
 import java.util.function.Function;
+import turtlelab.api.AuthGrpc;
 import turtlelab.etcdctl.client.GrpcCallException;
 import turtlelab.etcdctl.client.GrpcCluster;
 import turtlelab.etcdctl.display.Display;

@@ -1,35 +1,32 @@
 package turtlelab.etcdctl.v3.auth;
 
-import io.etcd.jetcd.api.AuthGrpc;
-import io.etcd.jetcd.api.AuthenticateRequest;
-import io.etcd.jetcd.api.ResponseHeader;
 import io.grpc.Status;
+import turtlelab.api.AuthStatusRequest;
+import turtlelab.api.AuthStatusResponse;
+import turtlelab.api.AuthenticateRequest;
+import turtlelab.api.ResponseHeader;
 import turtlelab.etcdctl.client.GrpcCallException;
-import turtlelab.etcdctl.client.UntypedCall;
-import turtlelab.etcdctl.display.AuthStatusInfo;
 import turtlelab.etcdctl.v3.CtlErrors;
 
 /** {@code etcdctl auth status}. */
 record AuthStatusCommand(AuthCommandContext context) {
-    private static final UntypedCall STATUS = new UntypedCall(AuthGrpc.SERVICE_NAME, "AuthStatus");
 
     void run() throws GrpcCallException {
         context.args(0, 0, "auth status command does not accept any arguments");
         context.display().authStatus(fetch());
     }
 
-    private AuthStatusInfo fetch() throws GrpcCallException {
+    private AuthStatusResponse fetch() throws GrpcCallException {
         try {
-            var response = context.cluster().read(STATUS::invoke);
-            return new AuthStatusInfo(
-                    UntypedCall.header(response),
-                    UntypedCall.number(response, 2) != 0,
-                    UntypedCall.number(response, 3));
+            return context.read(it -> it.authStatus(AuthStatusRequest.getDefaultInstance()));
         } catch (GrpcCallException e) {
             if (e.status().getCode() != Status.Code.UNIMPLEMENTED) {
                 throw e;
             }
-            return new AuthStatusInfo(ResponseHeader.getDefaultInstance(), checksLogins(), 0);
+            return AuthStatusResponse.newBuilder()
+                    .setHeader(ResponseHeader.getDefaultInstance())
+                    .setEnabled(checksLogins())
+                    .build();
         }
     }
 

@@ -1,11 +1,11 @@
 package turtlelab.etcdctl.v3.auth;
 
-import io.etcd.jetcd.api.AuthDisableRequest;
-import io.etcd.jetcd.api.AuthEnableRequest;
-import io.etcd.jetcd.api.AuthGrpc;
-import io.etcd.jetcd.api.AuthRoleAddRequest;
-import io.etcd.jetcd.api.AuthUserGrantRoleRequest;
 import java.util.function.Function;
+import turtlelab.api.AuthDisableRequest;
+import turtlelab.api.AuthEnableRequest;
+import turtlelab.api.AuthGrpc;
+import turtlelab.api.AuthRoleAddRequest;
+import turtlelab.api.AuthUserGrantRoleRequest;
 import turtlelab.common.base.StdStreams;
 import turtlelab.etcdctl.client.GrpcCallException;
 import turtlelab.etcdctl.client.GrpcCluster;

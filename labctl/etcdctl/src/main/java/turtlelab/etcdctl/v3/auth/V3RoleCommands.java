@@ -1,18 +1,18 @@
 package turtlelab.etcdctl.v3.auth;
 
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.AuthRoleAddRequest;
-import io.etcd.jetcd.api.AuthRoleDeleteRequest;
-import io.etcd.jetcd.api.AuthRoleGetRequest;
-import io.etcd.jetcd.api.AuthRoleGetResponse;
-import io.etcd.jetcd.api.AuthRoleGrantPermissionRequest;
-import io.etcd.jetcd.api.AuthRoleListRequest;
-import io.etcd.jetcd.api.AuthRoleRevokePermissionRequest;
-import io.etcd.jetcd.api.Permission;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import turtlelab.api.AuthRoleAddRequest;
+import turtlelab.api.AuthRoleDeleteRequest;
+import turtlelab.api.AuthRoleGetRequest;
+import turtlelab.api.AuthRoleGetResponse;
+import turtlelab.api.AuthRoleGrantPermissionRequest;
+import turtlelab.api.AuthRoleListRequest;
+import turtlelab.api.AuthRoleRevokePermissionRequest;
+import turtlelab.api.Permission;
 import turtlelab.etcdctl.client.GrpcCallException;
 import turtlelab.etcdctl.v3.CtlErrors;
 import turtlelab.etcdctl.v3.CtlKeyRange;

@@ -1,16 +1,15 @@
 package turtlelab.etcdctl.v3.auth;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.UnknownFieldSet;
-import io.etcd.jetcd.api.AuthUserAddRequest;
-import io.etcd.jetcd.api.AuthUserChangePasswordRequest;
-import io.etcd.jetcd.api.AuthUserDeleteRequest;
-import io.etcd.jetcd.api.AuthUserGetRequest;
-import io.etcd.jetcd.api.AuthUserGrantRoleRequest;
-import io.etcd.jetcd.api.AuthUserListRequest;
-import io.etcd.jetcd.api.AuthUserRevokeRoleRequest;
 import java.util.List;
 import java.util.stream.Collectors;
+import turtlelab.api.AuthUserAddRequest;
+import turtlelab.api.AuthUserChangePasswordRequest;
+import turtlelab.api.AuthUserDeleteRequest;
+import turtlelab.api.AuthUserGetRequest;
+import turtlelab.api.AuthUserGrantRoleRequest;
+import turtlelab.api.AuthUserListRequest;
+import turtlelab.api.AuthUserRevokeRoleRequest;
+import turtlelab.api.UserAddOptions;
 import turtlelab.common.base.StdStreams;
 import turtlelab.etcdctl.client.GrpcCallException;
 import turtlelab.etcdctl.context.PasswordPrompt;
@@ -18,18 +17,13 @@ import turtlelab.etcdctl.v3.CtlErrors;
 
 /** {@code etcdctl user}. */
 record V3UserCommands(AuthCommandContext context, StdStreams streams) {
-    /** A field that the library's older message lacks: options, with {@code no_password}. */
-    private static final UnknownFieldSet NO_PASSWORD =
-            UnknownFieldSet.newBuilder()
-                    .mergeLengthDelimitedField(3, ByteString.fromHex("0801"))
-                    .build();
 
     void add() throws GrpcCallException {
         var arg = context.name("user", "add");
         var given = context.flags().text("new-user-password", "");
         var request = AuthUserAddRequest.newBuilder().setName(arg);
         if (context.flags().isOn("no-password")) {
-            request.setUnknownFields(NO_PASSWORD);
+            request.setOptions(UserAddOptions.newBuilder().setNoPassword(true));
         } else if (!given.isEmpty()) {
             request.setPassword(given);
         } else if (arg.startsWith(":")) {

@@ -1,23 +1,23 @@
 package turtlelab.etcdctl.v3.check;
 
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.CompactionRequest;
-import io.etcd.jetcd.api.DefragmentRequest;
-import io.etcd.jetcd.api.DeleteRangeRequest;
-import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.MaintenanceGrpc;
-import io.etcd.jetcd.api.RangeRequest;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.function.DoubleSupplier;
 import java.util.random.RandomGenerator;
+import turtlelab.api.CompactionRequest;
+import turtlelab.api.DefragmentRequest;
+import turtlelab.api.DeleteRangeRequest;
+import turtlelab.api.KVGrpc;
+import turtlelab.api.MaintenanceGrpc;
+import turtlelab.api.RangeRequest;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.StdStreams;
+import turtlelab.common.text.GoText;
 import turtlelab.etcdctl.client.GrpcCallException;
 import turtlelab.etcdctl.client.GrpcClusterFactory;
 import turtlelab.etcdctl.flag.CtlException;
 import turtlelab.etcdctl.flag.ParsedFlags;
-import turtlelab.etcdctl.format.GoText;
 import turtlelab.etcdctl.process.GracefulExit;
 import turtlelab.etcdctl.v3.CtlErrors;
 import turtlelab.etcdctl.v3.CtlKeyRange;
@@ -40,7 +40,7 @@ public final class CheckCommands {
         this.clusterFactory = clusterFactory;
         this.streams = streams;
         this.time = time;
-        this.memory = new ResidentMemory(streams.out(), clusterFactory.ctlCredentials());
+        this.memory = new ResidentMemory(streams.out(), clusterFactory.credentials());
     }
 
     /** Checks that the cluster sustains a write rate. */

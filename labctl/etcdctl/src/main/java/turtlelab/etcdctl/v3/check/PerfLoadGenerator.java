@@ -1,14 +1,14 @@
 package turtlelab.etcdctl.v3.check;
 
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.PutRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.random.RandomGenerator;
+import turtlelab.api.KVGrpc;
+import turtlelab.api.PutRequest;
 import turtlelab.common.base.Clock;
 import turtlelab.etcdctl.client.GrpcCallException;
 import turtlelab.etcdctl.client.GrpcClusterFactory;

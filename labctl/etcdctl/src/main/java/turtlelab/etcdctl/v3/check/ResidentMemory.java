@@ -3,8 +3,8 @@ package turtlelab.etcdctl.v3.check;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import turtlelab.etcdctl.client.CtlCredentials;
+import turtlelab.common.client.ClientCredentials;
+import turtlelab.common.client.MetricSample;
 import turtlelab.etcdctl.flag.CtlException;
 import turtlelab.etcdctl.http.HttpTransport;
 import turtlelab.etcdctl.http.NoReplyException;
@@ -12,11 +12,9 @@ import turtlelab.etcdctl.http.V2HttpRequest;
 import turtlelab.etcdctl.v3.CtlErrors;
 
 /** A reader of a node's resident memory from its metrics. */
-record ResidentMemory(PrintStream out, CtlCredentials ctlCredentials) {
+record ResidentMemory(PrintStream out, ClientCredentials credentials) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final Pattern METRIC =
-            Pattern.compile("(?m)^process_resident_memory_bytes ([\\d.eE+]+)$");
 
     /**
      * Returns the size in bytes.
@@ -24,16 +22,11 @@ record ResidentMemory(PrintStream out, CtlCredentials ctlCredentials) {
      * @param when named in the error message
      */
     double of(String endpoint, String when) {
-        var transport = new HttpTransport(TIMEOUT, Optional.empty(), ctlCredentials.tls());
+        var transport = new HttpTransport(TIMEOUT, Optional.empty(), credentials.tls());
         try {
-            var metric =
-                    METRIC.matcher(
-                            transport
-                                    .execute(
-                                            ctlCredentials.url(endpoint),
-                                            V2HttpRequest.get("/metrics"))
-                                    .body());
-            if (metric.find()) return Double.parseDouble(metric.group(1));
+            var reply = transport.execute(credentials.url(endpoint), V2HttpRequest.get("/metrics"));
+            var samples = MetricSample.parse(reply.body(), "process_resident_memory_bytes");
+            if (!samples.isEmpty()) return samples.getFirst().value();
         } catch (NoReplyException e) {
             out.println("fetch error: " + e.text());
         }

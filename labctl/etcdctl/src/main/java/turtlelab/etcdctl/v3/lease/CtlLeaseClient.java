@@ -1,31 +1,27 @@
 package turtlelab.etcdctl.v3.lease;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.UnknownFieldSet;
-import io.etcd.jetcd.api.LeaseGrantRequest;
-import io.etcd.jetcd.api.LeaseGrantResponse;
-import io.etcd.jetcd.api.LeaseGrpc;
-import io.etcd.jetcd.api.LeaseKeepAliveRequest;
-import io.etcd.jetcd.api.LeaseKeepAliveResponse;
-import io.etcd.jetcd.api.LeaseRevokeRequest;
-import io.etcd.jetcd.api.LeaseRevokeResponse;
-import io.etcd.jetcd.api.LeaseTimeToLiveRequest;
-import io.etcd.jetcd.api.LeaseTimeToLiveResponse;
-import io.etcd.jetcd.api.ResponseHeader;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
-import java.util.ArrayList;
 import java.util.List;
+import turtlelab.api.LeaseGrantRequest;
+import turtlelab.api.LeaseGrantResponse;
+import turtlelab.api.LeaseGrpc;
+import turtlelab.api.LeaseKeepAliveRequest;
+import turtlelab.api.LeaseKeepAliveResponse;
+import turtlelab.api.LeaseLeasesRequest;
+import turtlelab.api.LeaseRevokeRequest;
+import turtlelab.api.LeaseRevokeResponse;
+import turtlelab.api.LeaseStatus;
+import turtlelab.api.LeaseTimeToLiveRequest;
+import turtlelab.api.LeaseTimeToLiveResponse;
+import turtlelab.api.ResponseHeader;
 import turtlelab.etcdctl.client.GrpcCallException;
 import turtlelab.etcdctl.client.GrpcCluster;
-import turtlelab.etcdctl.client.UntypedCall;
 
 /** A client for etcd's Lease service. */
 record CtlLeaseClient(GrpcCluster cluster) {
-
-    private static final UntypedCall LIST = new UntypedCall(LeaseGrpc.SERVICE_NAME, "LeaseLeases");
 
     /** The leases that the cluster listed. */
     record Listing(ResponseHeader header, List<Long> ids) {}
@@ -62,15 +58,10 @@ record CtlLeaseClient(GrpcCluster cluster) {
     }
 
     Listing list() throws GrpcCallException {
-        var response = cluster.read(LIST::invoke);
-        try {
-            var ids = new ArrayList<Long>();
-            for (var status : response.getField(2).getLengthDelimitedList()) {
-                ids.add(UntypedCall.number(UnknownFieldSet.parseFrom(status), 1));
-            }
-            return new Listing(UntypedCall.header(response), List.copyOf(ids));
-        } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException("the cluster's list of leases cannot be read", e);
-        }
+        var request = LeaseLeasesRequest.getDefaultInstance();
+        var response = cluster.read(it -> LeaseGrpc.newBlockingStub(it).leaseLeases(request));
+        return new Listing(
+                response.getHeader(),
+                response.getLeasesList().stream().map(LeaseStatus::getID).toList());
     }
 }

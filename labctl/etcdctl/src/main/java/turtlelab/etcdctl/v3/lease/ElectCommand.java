@@ -1,12 +1,12 @@
 package turtlelab.etcdctl.v3.lease;
 
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.CampaignRequest;
-import io.etcd.jetcd.api.ElectionGrpc;
-import io.etcd.jetcd.api.LeaderRequest;
-import io.etcd.jetcd.api.RangeResponse;
 import io.grpc.Channel;
 import java.io.PrintStream;
+import turtlelab.api.CampaignRequest;
+import turtlelab.api.ElectionGrpc;
+import turtlelab.api.LeaderRequest;
+import turtlelab.api.RangeResponse;
 import turtlelab.common.base.Clock;
 import turtlelab.etcdctl.client.GrpcCallException;
 import turtlelab.etcdctl.client.GrpcClusterFactory;

@@ -1,10 +1,10 @@
 package turtlelab.etcdctl.v3.lease;
 
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.lock.LockGrpc;
-import io.etcd.jetcd.api.lock.LockRequest;
 import java.util.List;
 import java.util.Map;
+import turtlelab.api.LockGrpc;
+import turtlelab.api.LockRequest;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.StdStreams;
 import turtlelab.etcdctl.client.GrpcCallException;

@@ -1,14 +1,14 @@
 package turtlelab.etcdctl.v3.lease;
 
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.RangeRequest;
-import io.etcd.jetcd.api.RangeResponse;
 import io.grpc.Channel;
 import io.grpc.Status;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import turtlelab.api.KVGrpc;
+import turtlelab.api.RangeRequest;
+import turtlelab.api.RangeResponse;
 import turtlelab.etcdctl.client.GrpcCallException;
 import turtlelab.etcdctl.client.GrpcCluster;
 import turtlelab.etcdctl.client.GrpcClusterFactory;

@@ -1,8 +1,8 @@
 package turtlelab.etcdctl.v3.lease;
 
-import io.etcd.jetcd.api.LeaseKeepAliveResponse;
 import java.io.PrintStream;
 import java.time.Duration;
+import turtlelab.api.LeaseKeepAliveResponse;
 import turtlelab.common.base.Clock;
 import turtlelab.etcdctl.client.GrpcCallException;
 import turtlelab.etcdctl.client.GrpcCluster;

@@ -1,15 +1,15 @@
 package turtlelab.etcdctl.v3.maintenance;
 
-import io.etcd.jetcd.api.AlarmMember;
-import io.etcd.jetcd.api.AlarmRequest;
-import io.etcd.jetcd.api.AlarmResponse;
-import io.etcd.jetcd.api.CompactionRequest;
-import io.etcd.jetcd.api.DefragmentRequest;
-import io.etcd.jetcd.api.HashKVRequest;
-import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.MaintenanceGrpc;
 import java.util.ArrayList;
 import java.util.List;
+import turtlelab.api.AlarmMember;
+import turtlelab.api.AlarmRequest;
+import turtlelab.api.AlarmResponse;
+import turtlelab.api.CompactionRequest;
+import turtlelab.api.DefragmentRequest;
+import turtlelab.api.HashKVRequest;
+import turtlelab.api.KVGrpc;
+import turtlelab.api.MaintenanceGrpc;
 import turtlelab.common.base.StdStreams;
 import turtlelab.etcdctl.client.GrpcCallException;
 import turtlelab.etcdctl.client.GrpcCluster;

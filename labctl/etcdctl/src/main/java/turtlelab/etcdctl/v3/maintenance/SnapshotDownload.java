@@ -1,9 +1,6 @@
 package turtlelab.etcdctl.v3.maintenance;
 
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.MaintenanceGrpc;
-import io.etcd.jetcd.api.SnapshotRequest;
-import io.etcd.jetcd.api.SnapshotResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -21,6 +18,9 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Iterator;
 import java.util.Locale;
 import java.util.Set;
+import turtlelab.api.MaintenanceGrpc;
+import turtlelab.api.SnapshotRequest;
+import turtlelab.api.SnapshotResponse;
 import turtlelab.etcdctl.client.GrpcCallException;
 import turtlelab.etcdctl.client.GrpcCluster;
 

@@ -1,9 +1,5 @@
 package turtlelab.etcdctl.v3.watch;
 
-import io.etcd.jetcd.api.WatchGrpc;
-import io.etcd.jetcd.api.WatchProgressRequest;
-import io.etcd.jetcd.api.WatchRequest;
-import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptor;
@@ -17,6 +13,10 @@ import io.grpc.stub.MetadataUtils;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
+import turtlelab.api.WatchGrpc;
+import turtlelab.api.WatchProgressRequest;
+import turtlelab.api.WatchRequest;
+import turtlelab.api.WatchResponse;
 import turtlelab.common.base.Clock;
 import turtlelab.etcdctl.client.GrpcCallException;
 import turtlelab.etcdctl.client.GrpcClusterFactory;

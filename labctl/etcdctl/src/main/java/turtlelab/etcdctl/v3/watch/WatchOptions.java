@@ -1,7 +1,7 @@
 package turtlelab.etcdctl.v3.watch;
 
-import io.etcd.jetcd.api.WatchCreateRequest;
-import io.etcd.jetcd.api.WatchRequest;
+import turtlelab.api.WatchCreateRequest;
+import turtlelab.api.WatchRequest;
 import turtlelab.etcdctl.v3.CtlKeyRange;
 
 /**

@@ -1,15 +1,15 @@
 package turtlelab.etcdctl.v3.watch;
 
-import io.etcd.jetcd.api.Event;
-import io.etcd.jetcd.api.WatchResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.Lock;
 import java.util.stream.Collectors;
+import turtlelab.api.Event;
+import turtlelab.api.WatchResponse;
 import turtlelab.common.base.StdStreams;
+import turtlelab.common.text.GoText;
 import turtlelab.etcdctl.display.Display;
 import turtlelab.etcdctl.flag.CtlException;
-import turtlelab.etcdctl.format.GoText;
 import turtlelab.etcdctl.process.ChildCommand;
 import turtlelab.etcdctl.v3.CtlErrors;
 

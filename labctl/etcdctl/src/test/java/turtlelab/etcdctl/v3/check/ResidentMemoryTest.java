@@ -12,7 +12,7 @@ import java.net.InetSocketAddress;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import turtlelab.etcdctl.client.CtlCredentials;
+import turtlelab.common.client.ClientCredentials;
 import turtlelab.etcdctl.flag.CtlException;
 
 class ResidentMemoryTest {
@@ -31,7 +31,7 @@ class ResidentMemoryTest {
         server.start();
         try {
             var endpoint = "127.9.3.2:" + server.getAddress().getPort();
-            return new ResidentMemory(new PrintStream(output, true, UTF_8), CtlCredentials.OPEN)
+            return new ResidentMemory(new PrintStream(output, true, UTF_8), ClientCredentials.NONE)
                     .of(endpoint, "before");
         } finally {
             server.stop(0);

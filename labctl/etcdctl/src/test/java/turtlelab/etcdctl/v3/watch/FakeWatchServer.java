@@ -1,12 +1,6 @@
 package turtlelab.etcdctl.v3.watch;
 
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.Event;
-import io.etcd.jetcd.api.KeyValue;
-import io.etcd.jetcd.api.ResponseHeader;
-import io.etcd.jetcd.api.WatchGrpc;
-import io.etcd.jetcd.api.WatchRequest;
-import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
@@ -19,6 +13,12 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import turtlelab.api.Event;
+import turtlelab.api.KeyValue;
+import turtlelab.api.ResponseHeader;
+import turtlelab.api.WatchGrpc;
+import turtlelab.api.WatchRequest;
+import turtlelab.api.WatchResponse;
 
 /** A fake member whose watch streams each play the next part of a script. */
 final class FakeWatchServer implements AutoCloseable {

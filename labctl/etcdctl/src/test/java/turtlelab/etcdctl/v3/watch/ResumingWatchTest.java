@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import turtlelab.common.base.RecordingClock;
-import turtlelab.etcdctl.client.CtlCredentials;
+import turtlelab.common.client.ClientCredentials;
 import turtlelab.etcdctl.client.EndpointResolver;
 import turtlelab.etcdctl.client.GrpcCallException;
 import turtlelab.etcdctl.client.GrpcCluster;
@@ -74,7 +74,7 @@ class ResumingWatchTest {
                 return new GrpcCluster(
                         resolver,
                         GrpcTimeouts.of(Duration.ofSeconds(2), Duration.ofMinutes(1)),
-                        CtlCredentials.OPEN);
+                        ClientCredentials.NONE);
             }
         };
     }

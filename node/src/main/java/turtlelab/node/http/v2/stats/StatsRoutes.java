@@ -5,12 +5,12 @@ import io.javalin.http.Context;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicReference;
+import turtlelab.common.text.GoDuration;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.http.v2.keys.ReadCounts;
 import turtlelab.node.http.v2.watch.V2WatchHub;
-import turtlelab.node.http.v2.wire.GoDurationText;
 import turtlelab.node.http.v2.wire.GoJson;
 import turtlelab.node.http.v2.wire.GoTimeText;
 import turtlelab.node.http.v2.wire.HttpResource;
@@ -71,7 +71,7 @@ public final class StatsRoutes {
         json.name("leaderInfo")
                 .begin()
                 .field("leader", leads.leader.isNone() ? "" : leads.leader.hex())
-                .field("uptime", GoDurationText.of(uptime))
+                .field("uptime", GoDuration.text(uptime))
                 .field("startTime", GoTimeText.of(leads.since))
                 .end();
         appends(json, status.role());

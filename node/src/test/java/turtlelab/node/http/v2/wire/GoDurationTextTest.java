@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import turtlelab.common.text.GoDuration;
 
 class GoDurationTextTest {
     @ParameterizedTest
@@ -21,6 +22,6 @@ class GoDurationTextTest {
         "10000000000, 10s",
     })
     void durationsReadAsGoPrintsThem(long nanos, String text) {
-        assertThat(GoDurationText.of(Duration.ofNanos(nanos))).isEqualTo(text);
+        assertThat(GoDuration.text(Duration.ofNanos(nanos))).isEqualTo(text);
     }
 }

@@ -1,0 +1,54 @@
+package turtlelab.common.client;
+
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A user's password and current token, shared by all of its connections. Thread-safe. */
+public final class Login {
+    /** A member's error for a login while authentication is off. */
+    public static final String AUTH_DISABLED = "etcdserver: authentication is not enabled";
+
+    private static final Set<String> TOKEN_ERRORS =
+            Set.of(
+                    "etcdserver: invalid auth token",
+                    "etcdserver: user name is empty",
+                    "etcdserver: revision of auth store is old");
+
+    private final String user;
+    private final String password;
+    private volatile String token = "";
+
+    public Login(String user, String password) {
+        this.user = user;
+        this.password = password;
+    }
+
+    /** Parses {@code USER:PASSWORD}; empty without a password. */
+    public static Optional<Login> parse(String text) {
+        var parts = text.split(":", 2);
+        return parts.length < 2 ? Optional.empty() : Optional.of(new Login(parts[0], parts[1]));
+    }
+
+    /** Whether a request was rejected for its token. It was not applied, so it may be resent. */
+    public static boolean isTokenError(@Nullable String error) {
+        return error != null && TOKEN_ERRORS.contains(error);
+    }
+
+    public String user() {
+        return user;
+    }
+
+    public String password() {
+        return password;
+    }
+
+    /** Empty before the first login, and while authentication is off. */
+    public String token() {
+        return token;
+    }
+
+    public void setToken(String token) {
+        this.token = token;
+    }
+}

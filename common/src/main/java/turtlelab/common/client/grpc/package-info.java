@@ -1,0 +1,5 @@
+/** gRPC channels to members. */
+@NullMarked
+package turtlelab.common.client.grpc;
+
+import org.jspecify.annotations.NullMarked;
