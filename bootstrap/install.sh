@@ -148,9 +148,11 @@ remove() { # PROGRAM
 }
 
 remove_labctl() {
-    if [ "$(readlink /usr/bin/etcdctl)" = ../lib/labctl/bin/etcdctl ]; then
-        rm /usr/bin/etcdctl
-    fi
+    for tool in etcdctl etcdutl; do
+        if [ "$(readlink "/usr/bin/$tool")" = "../lib/labctl/bin/$tool" ]; then
+            rm "/usr/bin/$tool"
+        fi
+    done
 }
 
 # Settings that nobody has changed are no more than the archive's.

@@ -1,6 +1,6 @@
 #!/bin/sh
 # labctl: creates lab clusters, injects faults and checks consistency. See "labctl help".
-# When invoked as etcdctl, it runs the etcdctl-compatible client.
+# When invoked as etcdctl or etcdutl, it runs that tool.
 set -eu
 personality=${0##*/}
 home=$(readlink -f "$0")

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.base.Json;
 import turtlelab.common.base.ThoroughMode;
 import turtlelab.drivers.api.HostTools;
 import turtlelab.features.fixture.CommandLineLab;
@@ -122,6 +123,15 @@ class ClusterFaultsIT {
         var kind = kinds.get(random.nextInt(kinds.size()));
         var length = kind != FaultKind.RESTART && random.nextBoolean() ? " --for 300ms" : "";
         return kind + " turtle" + random.nextInt(1, 3) + length;
+    }
+
+    @Test
+    void aChangedHeapTakesEffectAtTheNextRestart() throws Exception {
+        lab.script("labctl up 1; echo 'heap: 200m' >>lab.yaml; labctl restart");
+
+        long pid = Json.read(lab.succeed("status --json")).at("/0/pid").asLong();
+        assertThat(ProcessHandle.of(pid).orElseThrow().info().arguments().orElseThrow())
+                .contains("-Xmx200m");
     }
 
     @Test

@@ -13,14 +13,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * The catalog of etcd 3.4's flags and our own few. They are defined in {@code flags.txt} under
- * group titles, one {@code name|kind|default|support|help} line each.
+ * The catalog of etcd's flags and our own few. They are defined in {@code flags.txt} under group
+ * titles, one {@code name|kind|default|support|help} line each.
  */
 public final class NodeFlags {
 
     private static final String TITLE = "# ";
+
+    /** Marks a flag that lost this prefix in etcd 3.6, and has both names. */
+    private static final String RENAMED = "[experimental-]";
+
     private static final List<Group> GROUPS = read();
     private static final Map<String, NodeFlag> BY_NAME = byName();
 
@@ -57,7 +62,10 @@ public final class NodeFlags {
             if (line.startsWith(TITLE)) {
                 groups.add(new Group(line.substring(TITLE.length()), new ArrayList<>()));
             } else {
-                groups.getLast().flags().add(flag(line.split("\\|", -1)));
+                Stream.of("", "experimental-")
+                        .map(it -> line.replace(RENAMED, it))
+                        .distinct()
+                        .forEach(it -> groups.getLast().flags().add(flag(it.split("\\|", -1))));
             }
         }
         return Collections.unmodifiableList(groups);

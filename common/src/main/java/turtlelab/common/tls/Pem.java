@@ -174,6 +174,11 @@ public final class Pem {
         }
     }
 
+    /** A PEM or DER CRL in DER. */
+    public static byte[] crlAsDer(Path file) {
+        return blocks(text(file), "X509 CRL").stream().findFirst().orElseGet(() -> bytes(file));
+    }
+
     private static TlsFileException damaged(Path file, Exception cause) {
         if (TlsErrors.isEmptySubject(cause)) {
             return new TlsFileException(file + ": " + TlsErrors.EMPTY_SUBJECT, cause);

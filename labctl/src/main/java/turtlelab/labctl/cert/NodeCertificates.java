@@ -1,9 +1,12 @@
 package turtlelab.labctl.cert;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -124,6 +127,29 @@ public record NodeCertificates(LabCa ca, Driver driver, NodeSpec node) {
         shell.expect(ShellCommand.of("/bin/sh", "-c", CREATE_FOLDER, folder().toString()));
         files.forEach(it -> shell.write(pathOnNode(it), LabCa.text(it)));
         shell.expect(ShellCommand.of("/bin/sh", "-c", RESTRICT_KEYS, folder().toString()));
+        if (!driver.hasInstalledDaemon()) {
+            writeDerCrl();
+        }
+    }
+
+    /** The DER copy of a node's CRL, which every etcd reads; 3.6 rejects PEM. */
+    public static String derCrl(String file) {
+        return file.replaceFirst("/tls/crl\\.pem$", "/tls/crl.der");
+    }
+
+    /** Converts the CRL of a node on this machine. */
+    public void writeDerCrl() {
+        var pem = pathOnNode(ca.revocations());
+        if (Files.notExists(pem)) {
+            return;
+        }
+        try {
+            var next =
+                    Files.write(Files.createTempFile(folder(), "crl", ".part"), Pem.crlAsDer(pem));
+            Files.move(next, Path.of(derCrl(pem.toString())), StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Validates the copies on the node. */

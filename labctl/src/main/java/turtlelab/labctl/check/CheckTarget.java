@@ -17,9 +17,9 @@ import turtlelab.common.client.ClientConfig;
 import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.client.Login;
 import turtlelab.common.tls.Tls;
+import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.fault.model.InvalidFaultException;
-import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
@@ -79,14 +79,25 @@ public record CheckTarget(
      */
     public Duration recovery() {
         boolean preVotes =
-                lab.filter(it -> it.lab().engine() == Engine.TURTLED).isPresent()
-                        || setting("ETCD_PRE_VOTE", "false").allMatch("true"::equals);
+                lab.stream()
+                        .allMatch(
+                                it ->
+                                        it.lab().nodes().stream()
+                                                .allMatch(node -> preVotes(it, node)));
         long election =
                 setting("ETCD_ELECTION_TIMEOUT", String.valueOf(DEFAULT_ELECTION_MILLIS))
                         .mapToLong(Long::parseLong)
                         .max()
                         .orElse(DEFAULT_ELECTION_MILLIS);
         return Duration.ofMillis(election * (preVotes ? 2 : 8));
+    }
+
+    private static boolean preVotes(LiveLab lab, NodeSpec node) {
+        var given = lab.lab().settings().variables(node.name()).get("ETCD_PRE_VOTE");
+        return lab.engine()
+                .etcd(node)
+                .map(it -> given == null ? it.preVotesByDefault() : given.equals("true"))
+                .orElse(true);
     }
 
     /** The value of a setting on each node of the lab. */

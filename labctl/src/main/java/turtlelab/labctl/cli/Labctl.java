@@ -15,6 +15,7 @@ import turtlelab.common.tls.TlsFiles;
 import turtlelab.drivers.Drivers;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.etcdctl.EtcdctlMain;
+import turtlelab.etcdctl.EtcdutlMain;
 import turtlelab.etcdctl.context.CtlContext;
 import turtlelab.etcdctl.context.MemberAddGuard;
 import turtlelab.labctl.cli.room.RoomAgent;
@@ -143,6 +144,9 @@ public final class Labctl implements CliSession.Source, CommandInvoker {
      */
     public int run(String... args) {
         try {
+            if (EtcdutlCommand.NAME.equals(System.getProperty("labctl.personality"))) {
+                return EtcdutlMain.run(List.of(args), setting(session.environment()));
+            }
             if (isEtcdctl()) {
                 return CommandRecorder.run(
                         session,
@@ -168,6 +172,10 @@ public final class Labctl implements CliSession.Source, CommandInvoker {
     private int dispatch(String... args) {
         if (args.length > 0 && args[0].equals(CtlCommand.NAME)) {
             return ctl(List.of(args).subList(1, args.length));
+        }
+        if (args.length > 0 && args[0].equals(EtcdutlCommand.NAME)) {
+            return EtcdutlMain.run(
+                    List.of(args).subList(1, args.length), setting(session.environment()));
         }
         var line = commandLine(LabctlCommands.neededBy(args));
         return line.execute(

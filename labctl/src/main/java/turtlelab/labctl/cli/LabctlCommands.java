@@ -21,6 +21,7 @@ import turtlelab.labctl.cli.incident.IncidentCommand;
 import turtlelab.labctl.cli.install.CompletionCommand;
 import turtlelab.labctl.cli.install.InstallCommand;
 import turtlelab.labctl.cli.install.UninstallCommand;
+import turtlelab.labctl.cli.kube.KubeCommand;
 import turtlelab.labctl.cli.lesson.LessonCommand;
 import turtlelab.labctl.cli.lifecycle.AddCommand;
 import turtlelab.labctl.cli.lifecycle.ConfigCommand;
@@ -66,7 +67,12 @@ final class LabctlCommands {
                             DoctorCommand.class,
                             LabsCommand.class,
                             ViewCommand.class),
-                    group("Clients", CtlCommand.class, CertsCommand.class),
+                    group(
+                            "Clients",
+                            CtlCommand.class,
+                            EtcdutlCommand.class,
+                            KubeCommand.class,
+                            CertsCommand.class),
                     group(
                             "Faults",
                             KillCommand.class,

@@ -54,6 +54,10 @@ public final class NodeClient {
         return attempt(() -> getJson("/v2/keys" + key));
     }
 
+    public NodeResult<String> clusterVersion() {
+        return attempt(() -> getJson("/version").path("etcdcluster").asText());
+    }
+
     /** Makes a streaming call to the gateway. */
     InputStream stream(String path, Map<String, ?> body) throws IOException {
         try {

@@ -15,7 +15,7 @@ public record Doctor(LiveLab lab, ProgramLocator programLocator, Map<String, Str
     public List<Diagnostic> examine() {
         var findings = new ArrayList<Diagnostic>();
         findings.addAll(new MachineChecks(lab).findings());
-        findings.addAll(new ProgramChecks(lab.lab().engine(), programLocator).findings());
+        findings.addAll(new ProgramChecks(lab, programLocator).findings());
         findings.addAll(new DriverChecks(lab, environment).findings());
         findings.addAll(new VmChecks(lab, environment, Path.of("/")).findings());
         findings.addAll(new CertificateChecks(lab).findings());

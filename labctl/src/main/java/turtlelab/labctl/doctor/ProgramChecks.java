@@ -1,21 +1,33 @@
 package turtlelab.labctl.doctor;
 
 import java.util.List;
+import java.util.stream.Collectors;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.lab.Engine;
+import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.lab.preflight.Diagnostic;
 
 /** Doctor checks that the engine and the optional etcd tools are installed. */
-record ProgramChecks(Engine engine, ProgramLocator programLocator) {
+record ProgramChecks(LiveLab lab, ProgramLocator programLocator) {
 
     List<Diagnostic> findings() {
         return List.of(daemon(), etcd(), etcdctl());
     }
 
     private Diagnostic daemon() {
+        var engine = lab.lab().engine();
         try {
-            return Diagnostic.ok("engine %s: %s".formatted(engine, programLocator.daemon(engine)));
+            var chosen =
+                    lab.lab().nodes().stream()
+                            .flatMap(it -> lab.engine().etcd(it).stream())
+                            .distinct()
+                            .map(it -> "%s (%s)".formatted(it.path(), it.version()))
+                            .collect(Collectors.joining(", "));
+            return Diagnostic.ok(
+                    "engine %s: %s"
+                            .formatted(
+                                    engine,
+                                    chosen.isEmpty() ? programLocator.daemon(engine) : chosen));
         } catch (LabException e) {
             return Diagnostic.problem(
                     "engine %s cannot run".formatted(engine), String.valueOf(e.getMessage()));

@@ -1,9 +1,14 @@
 package turtlelab.labctl.lab;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import turtlelab.drivers.api.NodeSpec;
@@ -17,6 +22,7 @@ import turtlelab.labctl.setting.LabSettings;
  * @param heap Java heap of each turtled, such as {@code 256m}
  * @param box the image for virtual machines
  * @param tls whether all ports require mutual TLS with the lab's CA
+ * @param binaries the etcd programs by node name, or by {@link #ALL_NODES}
  */
 public record Lab(
         String driver,
@@ -27,12 +33,17 @@ public record Lab(
         BoxSource box,
         List<NodeSpec> nodes,
         LabSettings settings,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean tls) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean tls,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+                Map<String, String> binaries) {
+
+    static final String ALL_NODES = "*";
 
     private static final Pattern HEAP = Pattern.compile("[1-9][0-9]*[kKmMgG]");
 
     public Lab {
         nodes = List.copyOf(nodes);
+        binaries = Map.copyOf(binaries);
         if (nodes.isEmpty()) {
             throw new IllegalArgumentException("nodes: a lab has at least one node");
         }
@@ -67,7 +78,8 @@ public record Lab(
                 BoxSource.named(box),
                 nodes,
                 LabSettings.NONE,
-                false);
+                false,
+                Map.of());
     }
 
     private static void checkDistinct(String what, List<String> values) {
@@ -103,19 +115,46 @@ public record Lab(
     }
 
     public Lab withDriver(String other) {
-        return new Lab(other, engine, token, heap, ports, box, nodes, settings, tls);
+        return new Lab(other, engine, token, heap, ports, box, nodes, settings, tls, binaries);
     }
 
     public Lab withEngine(Engine other) {
-        return new Lab(driver, other, token, heap, ports, box, nodes, settings, tls);
+        return new Lab(driver, other, token, heap, ports, box, nodes, settings, tls, binaries);
     }
 
     public Lab withNodes(List<NodeSpec> others) {
-        return new Lab(driver, engine, token, heap, ports, box, others, settings, tls);
+        return new Lab(driver, engine, token, heap, ports, box, others, settings, tls, binaries);
+    }
+
+    public Lab withHeap(String other) {
+        return new Lab(driver, engine, token, other, ports, box, nodes, settings, tls, binaries);
+    }
+
+    /** The etcd program that was chosen for a node. */
+    public Optional<String> binary(NodeSpec node) {
+        return Optional.ofNullable(binaries.getOrDefault(node.name(), binaries.get(ALL_NODES)));
+    }
+
+    /** The same lab with another etcd on these nodes. Once all have it, so do future ones. */
+    public Lab withBinary(List<NodeSpec> some, String binary) {
+        var chosen = new HashMap<>(binaries);
+        some.forEach(it -> chosen.put(it.name(), binary));
+        boolean isUniform = nodes.stream().allMatch(it -> binary.equals(chosen.get(it.name())));
+        return new Lab(
+                driver,
+                engine,
+                token,
+                heap,
+                ports,
+                box,
+                nodes,
+                settings,
+                tls,
+                isUniform ? Map.of(ALL_NODES, binary) : chosen);
     }
 
     public Lab withTls(boolean other) {
-        return new Lab(driver, engine, token, heap, ports, box, nodes, settings, other);
+        return new Lab(driver, engine, token, heap, ports, box, nodes, settings, other, binaries);
     }
 
     /** The URL for a node's {@code HOST:PORT}, with the lab's scheme. */
@@ -124,7 +163,7 @@ public record Lab(
     }
 
     public Lab withSettings(LabSettings others) {
-        return new Lab(driver, engine, token, heap, ports, box, nodes, others, tls);
+        return new Lab(driver, engine, token, heap, ports, box, nodes, others, tls, binaries);
     }
 
     /** The same lab with its machines on another network, such as {@code 192.168.56}. */

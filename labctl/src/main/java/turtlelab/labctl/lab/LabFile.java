@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,8 @@ public final class LabFile {
 
     /** The default lab of three turtles. */
     public static Lab defaults() {
-        return new Draft(null, null, null, null, null, null, null, LabSettings.NONE, null).lab();
+        return new Draft(null, null, null, null, null, null, null, LabSettings.NONE, null, null)
+                .lab();
     }
 
     /** Whether there is such a file, readable or not. */
@@ -80,21 +82,29 @@ public final class LabFile {
             @Nullable BoxSource box,
             @Nullable List<NodeDraft> nodes,
             LabSettings settings,
-            @Nullable Boolean tls) {
+            @Nullable Boolean tls,
+            @Nullable String binary) {
 
         Lab lab() {
             var drafts = requireNonNullElse(nodes, NodeDraft.THREE);
             var specs = NodeDraft.nodes(drafts);
+            var binaries = new HashMap<String, String>();
+            binaries.compute(Lab.ALL_NODES, (_, _) -> binary);
+            for (int i = 0; i < specs.size(); i++) {
+                var own = drafts.get(i).binary();
+                binaries.compute(specs.get(i).name(), (_, _) -> own);
+            }
             return new Lab(
                     requireNonNullElse(driver, "local"),
-                    requireNonNullElse(engine, Engine.TURTLED),
+                    requireNonNullElse(engine, binaries.isEmpty() ? Engine.TURTLED : Engine.ETCD),
                     requireNonNullElse(token, "etcd-cluster"),
                     requireNonNullElse(heap, "256m"),
                     requireNonNullElse(ports, Ports.STANDARD),
                     requireNonNullElse(box, BoxSource.DEFAULT),
                     specs,
                     all(drafts, specs),
-                    requireNonNullElse(tls, false));
+                    requireNonNullElse(tls, false),
+                    binaries);
         }
 
         /** The lab-wide settings, overridden by those of each node. */

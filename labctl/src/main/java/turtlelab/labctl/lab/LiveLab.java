@@ -107,6 +107,10 @@ public final class LiveLab {
         return programLocator;
     }
 
+    public LabEngine engine() {
+        return new LabEngine(this);
+    }
+
     public Clock time() {
         return time;
     }
@@ -122,6 +126,7 @@ public final class LiveLab {
             ProgramLocator.installed(lab);
             return;
         }
+        engine().checkSettings(lab.nodes());
         var preparation = programLocator.preparation(lab);
         if (preparation.isPresent()) {
             int exit = shell.follow(preparation.get(), output);
@@ -200,20 +205,19 @@ public final class LiveLab {
                 this::route);
     }
 
-    /** A copy with another configuration; valid only before the lab is created. */
+    /** A copy with another configuration, which is not recorded. */
     public LiveLab withLab(Lab other) {
         return new LiveLab(other, folder, driver, host);
     }
 
     /**
-     * Changes the settings of an existing lab; nodes apply them at their next start. The record is
-     * written last, so an interrupted change can be repeated.
+     * Changes the configuration of an existing lab; nodes apply them at their next start. The
+     * record is written last, so an interrupted change can be repeated.
      */
-    public synchronized void reconfigure(LabSettings settings) {
-        var updated = lab.withSettings(settings);
+    public synchronized void reconfigure(Lab updated) {
         lab.nodes().stream()
                 .filter(this::isProvisioned)
-                .forEach(node -> reconfigure(node, settings));
+                .forEach(node -> reconfigure(node, updated.settings()));
         lab = updated;
         folder.record(lab);
     }
@@ -289,7 +293,7 @@ public final class LiveLab {
 
     private ShellCommand daemon(NodeSpec node) {
         var conf = conf(node);
-        var command = programLocator.daemon(lab, driver.location(node), conf);
+        var command = engine().prepareLaunch(node, conf);
         var environment = new HashMap<>(command.environment());
         environment.putAll(
                 faultDaemon.prepareLaunch(

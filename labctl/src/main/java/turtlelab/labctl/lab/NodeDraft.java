@@ -16,11 +16,15 @@ import turtlelab.labctl.setting.LabSettings;
  * previous node's.
  */
 record NodeDraft(
-        @Nullable String name, @Nullable String local, @Nullable String vm, LabSettings settings) {
+        @Nullable String name,
+        @Nullable String local,
+        @Nullable String vm,
+        LabSettings settings,
+        @Nullable String binary) {
 
     /** The default nodes. */
     static final List<NodeDraft> THREE =
-            Collections.nCopies(3, new NodeDraft(null, null, null, LabSettings.NONE));
+            Collections.nCopies(3, new NodeDraft(null, null, null, LabSettings.NONE, null));
 
     /** Expands the short forms, a node count or a list of names, into a list of objects. */
     static JsonNode expand(JsonNode nodes) {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import turtlelab.common.labcontrol.LabSocket;
@@ -22,6 +23,7 @@ public final class ProgramLocator {
 
     private final Optional<Path> home;
     private final List<Path> path;
+    private final Map<Path, EtcdBinary> inspected = new ConcurrentHashMap<>();
 
     /**
      * Looks in these places.
@@ -80,9 +82,9 @@ public final class ProgramLocator {
 
     /** The command that builds the daemon before its start; empty if none is needed. */
     public Optional<ShellCommand> preparation(Lab lab) {
-        var program = daemon(lab.engine());
+
         return switch (lab.engine()) {
-            case TURTLED -> buildCommand(program);
+            case TURTLED -> buildCommand(turtled());
             case ETCD -> Optional.empty();
         };
     }
@@ -97,15 +99,21 @@ public final class ProgramLocator {
         }
     }
 
-    /** The command that starts a node's daemon. */
-    public ShellCommand daemon(Lab lab, NodeLocation location, NodeConf conf) {
-        var program = daemon(lab.engine()).toString();
-        return switch (lab.engine()) {
-            case TURTLED ->
-                    ShellCommand.of(program, "--env-file", location.conf().toString())
-                            .with(environment(lab));
-            case ETCD -> ShellCommand.of(program).with(conf.forEtcd().settings());
-        };
+    /** The command that starts a node's turtled. */
+    ShellCommand turtled(Lab lab, NodeLocation location) {
+        return ShellCommand.of(turtled().toString(), "--env-file", location.conf().toString())
+                .with(environment(lab));
+    }
+
+    /** A node's etcd: a name on the {@code PATH}, or a path from the folder of the lab's file. */
+    EtcdBinary etcd(Optional<String> chosen, LabFolder folder) {
+        var program =
+                chosen.map(
+                                it ->
+                                        (it.contains("/") ? Optional.<Path>empty() : onPath(it))
+                                                .orElse(folder.path().resolveSibling(it)))
+                        .orElseGet(this::etcd);
+        return inspected.computeIfAbsent(program.normalize(), EtcdBinary::inspect);
     }
 
     /**

@@ -31,6 +31,9 @@ import turtlelab.labctl.setting.LabSettings;
 record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress progress) {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
+    /** The default of etcd 3.4, so that a lesson goes the same way with every version. */
+    private static final LabSettings WITHOUT_PRE_VOTE = LabSettings.NONE.with("pre-vote", "false");
+
     /** Creates the start state; no lab may exist. */
     void build(LessonSetup lessonSetup) throws InterruptedException {
         new LessonServices(host.folder()).start(lessonSetup);
@@ -60,7 +63,7 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
         return described
                 .withDriver(LabFile.defaults().driver())
                 .withEngine(lessonSetup.needsEtcd() ? Engine.ETCD : Engine.TURTLED)
-                .withSettings(LabSettings.NONE)
+                .withSettings(lessonSetup.needsEtcd() ? WITHOUT_PRE_VOTE : LabSettings.NONE)
                 .withTls(false)
                 .withNodes(List.of(new NodeSpec("turtle1", first.local(), first.vm())))
                 .withNodes(lessonSetup.size());

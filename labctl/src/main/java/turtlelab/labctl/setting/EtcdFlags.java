@@ -16,10 +16,6 @@ final class EtcdFlags {
 
     private static final int MAX_SUGGESTIONS = 3;
 
-    /** Flags of etcd 3.5 that turtled accepts and etcd 3.4.23 rejects. */
-    private static final List<String> V3_5_ONLY =
-            List.of("backend-bbolt-freelist-type", "tls-min-version", "tls-max-version");
-
     private static final Map<String, EtcdFlag> BY_NAME = read();
 
     private EtcdFlags() {}
@@ -100,7 +96,7 @@ final class EtcdFlags {
                                 it.support() == NodeFlag.Support.WORKS));
             }
         }
-        V3_5_ONLY.forEach(flags::remove);
+
         return Collections.unmodifiableMap(flags);
     }
 }

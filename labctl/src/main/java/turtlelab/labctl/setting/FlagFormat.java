@@ -41,6 +41,8 @@ record FlagFormat(String examples, Function<String, Optional<String>> parser) {
     /** Flags whose type is not specific enough: numbers with a unit, and enumerations. */
     private static final Map<String, FlagFormat> SPECIAL =
             Map.of(
+                    "log-format",
+                    oneOf("json", "console"),
                     "quota-backend-bytes",
                     new FlagFormat(
                             "16M, 2GiB, a number of bytes, or -1 for no limit", FlagFormat::quota),

@@ -11,6 +11,7 @@ enum ReservedFlags {
             "name",
             "listen-peer-urls",
             "listen-client-urls",
+            "listen-client-http-urls",
             "initial-advertise-peer-urls",
             "advertise-client-urls"),
     TOKEN("it is `token:` in lab.yaml", "initial-cluster-token"),

@@ -6,10 +6,12 @@ import java.util.stream.Stream;
 import turtlelab.node.app.flags.ConfigException;
 import turtlelab.node.app.flags.FlagSettings;
 import turtlelab.node.base.HttpUrl;
+import turtlelab.node.base.ServerInfo;
 
 /** A validator with etcd's checks for conflicting flags, in its order and wording, then our own. */
 final class ConfigValidator {
     private static final int MAX_ELECTION_MILLIS = 50_000;
+    private static final int MAX_VALIDITY_YEARS = 1000;
     private static final Set<String> LEVELS =
             Set.of("debug", "info", "warn", "error", "panic", "fatal");
 
@@ -31,6 +33,29 @@ final class ConfigValidator {
         peerUrlsAdvertised(settings);
         wildcardClientAdvertised(settings);
         oneOf(settings, "log-level", LEVELS);
+        oneOf(settings, "log-format", Set.of("", "json", "console"));
+        oneOf(settings, "reported-version", Set.of(ServerInfo.REFERENCE_VERSION, "3.4.23"));
+        bindable(settings, "listen-client-http-urls");
+        v2Deprecation(settings);
+        long years = settings.number("self-signed-cert-validity");
+        if (years < 1 || years > MAX_VALIDITY_YEARS) {
+            throw ConfigException.verifying(
+                    "--self-signed-cert-validity: use 1 to " + MAX_VALIDITY_YEARS);
+        }
+    }
+
+    private static void v2Deprecation(FlagSettings settings) throws ConfigException {
+        var stage = settings.text("v2-deprecation");
+        if (!stage.matches("not-yet|write-only(-skip-check)?")) {
+            throw ConfigException.refused(
+                    "--v2-deprecation: use not-yet, write-only or write-only-skip-check; turtled"
+                            + " never drops v2 data");
+        }
+        if (!stage.equals("not-yet")
+                && settings.isGiven("enable-v2")
+                && settings.bool("enable-v2")) {
+            throw ConfigException.refused("--enable-v2 conflicts with --v2-deprecation=" + stage);
+        }
     }
 
     /** Only an address or {@code localhost} can be bound; a name might mean another machine. */

@@ -12,6 +12,7 @@ import turtlelab.node.app.flags.FlagSettings;
 import turtlelab.node.app.flags.NodeUsage;
 import turtlelab.node.app.host.HostDaemon;
 import turtlelab.node.app.join.ElasticEnvironment;
+import turtlelab.node.app.log.JsonLogProvider;
 import turtlelab.node.app.snapshot.NodeSnapshotCommand;
 import turtlelab.node.labcontrol.LabControlServer;
 
@@ -49,14 +50,12 @@ public final class Main {
                             commandLine.values().keySet());
             var settings = FlagSettings.of(commandLine.values(), environment);
             if (settings.bool("version")) {
-                System.out.print(NodeVersion.text());
+                System.out.print(NodeVersion.text(settings.text("reported-version")));
                 return 0;
             }
 
+            configureLog(settings);
             var config = NodeConfig.of(settings);
-            if (System.getProperty(LOG_LEVEL) == null) {
-                System.setProperty(LOG_LEVEL, logLevel(settings.text("log-level")));
-            }
             if (!settings.text("dns-server").isEmpty()) {
                 NameServerOverride.use(settings.text("dns-server"));
             }
@@ -80,6 +79,14 @@ public final class Main {
         return args.equals(List.of("version")) || args.equals(List.of("help"))
                 ? List.of("--" + args.getFirst())
                 : args;
+    }
+
+    private static void configureLog(FlagSettings settings) {
+        System.getProperties().putIfAbsent(LOG_LEVEL, logLevel(settings.text("log-level")));
+        var format = settings.text("log-format");
+        if (format.equals("json") || (format.isEmpty() && settings.text("logger").equals("zap"))) {
+            JsonLogProvider.select(System.getProperty(LOG_LEVEL));
+        }
     }
 
     private static String logLevel(String level) {

@@ -85,7 +85,7 @@ public final class Node implements AutoCloseable {
             var network = opening.add(factory.transport(identity, binding));
             var members = factory.members(replica, network, calls);
             var lessor = opening.add(factory.lessor(replica));
-            var routes = new PeerRoutes(replica, members, lessor, time);
+            var routes = new PeerRoutes(replica, members, lessor, time, config.behaviour().info());
             opening.add(factory.peerPort(network, routes));
             var engine = factory.engine(replica, log, network, binding.traffic());
             opening.add(() -> engine.transferAndClose(TRANSFER_TIMEOUT));

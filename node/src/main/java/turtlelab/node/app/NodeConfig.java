@@ -10,6 +10,7 @@ import turtlelab.node.app.flags.FlagSettings;
 import turtlelab.node.app.join.DiscoveryFlags;
 import turtlelab.node.app.maintenance.MaintenanceConfig;
 import turtlelab.node.app.security.SecurityConfig;
+import turtlelab.node.base.ServerInfo;
 import turtlelab.node.base.UrlSet;
 import turtlelab.node.discovery.BootstrapFlags;
 import turtlelab.node.discovery.DiscoveryMethod;
@@ -36,7 +37,11 @@ public record NodeConfig(
      * The listen and advertised client URLs; advertised peer URLs are in {@link BootstrapFlags}.
      */
     public record Urls(
-            UrlSet listenPeer, UrlSet listenClient, UrlSet advertiseClient, UrlSet listenMetrics) {}
+            UrlSet listenPeer,
+            UrlSet listenClient,
+            UrlSet advertiseClient,
+            UrlSet listenMetrics,
+            UrlSet listenHttp) {}
 
     /** How the node behaves once it runs. */
     public record Behaviour(
@@ -44,6 +49,7 @@ public record NodeConfig(
             Limits limits,
             MaintenanceConfig maintenance,
             AccessRules access,
+            ServerInfo info,
             boolean enableV2,
             boolean strictReconfigCheck,
             boolean forceNewCluster) {}
@@ -58,9 +64,13 @@ public record NodeConfig(
     public record Timing(
             Duration heartbeat, Duration election, long snapshotCount, Duration progressInterval) {}
 
-    /** The limits on request size, streams per connection, and client ping rate. */
+    /** The limits on request size, streams per connection, learners, and client ping rate. */
     public record Limits(
-            int maxTxnOps, int maxRequestBytes, int maxStreams, KeepalivePolicy pings) {}
+            int maxTxnOps,
+            int maxRequestBytes,
+            int maxStreams,
+            int maxLearners,
+            KeepalivePolicy pings) {}
 
     public String name() {
         return bootstrap.name();
@@ -98,7 +108,8 @@ public record NodeConfig(
                         settings.urls("listen-peer-urls"),
                         settings.urls("listen-client-urls"),
                         settings.urls("advertise-client-urls"),
-                        settings.urls("listen-metrics-urls")),
+                        settings.urls("listen-metrics-urls"),
+                        settings.urls("listen-client-http-urls")),
                 behaviour(settings),
                 SecurityConfig.of(settings, directories(settings).data()),
                 host);
@@ -142,6 +153,7 @@ public record NodeConfig(
     }
 
     private static Behaviour behaviour(FlagSettings settings) throws ConfigException {
+        var maintenance = MaintenanceConfig.of(settings);
         return new Behaviour(
                 new Timing(
                         settings.millis("heartbeat-interval"),
@@ -152,14 +164,19 @@ public record NodeConfig(
                         clamp(settings.number("max-txn-ops")),
                         clamp(settings.number("max-request-bytes")),
                         clamp(settings.number("max-concurrent-streams")),
+                        clamp(settings.number("max-learners")),
                         new KeepalivePolicy(
                                 settings.duration("grpc-keepalive-min-time"),
                                 settings.duration("grpc-keepalive-interval"),
                                 settings.duration("grpc-keepalive-timeout"))),
-                MaintenanceConfig.of(settings),
+                maintenance,
                 AccessRules.of(settings.text("cors"), settings.text("host-whitelist"))
                         .withGateway(settings.bool("enable-grpc-gateway")),
-                settings.bool("enable-v2"),
+                new ServerInfo(
+                        settings.text("reported-version"),
+                        maintenance.quotaBytes(),
+                        settings.text("metrics").equals("extensive")),
+                settings.bool("enable-v2") && settings.text("v2-deprecation").equals("not-yet"),
                 settings.bool("strict-reconfig-check"),
                 settings.bool("force-new-cluster"));
     }
@@ -172,7 +189,7 @@ public record NodeConfig(
 
     /** As in etcd: never more often than every 100 ms, and nothing below zero. */
     private static Duration progressInterval(FlagSettings settings) {
-        var requested = settings.duration("experimental-watch-progress-notify-interval");
+        var requested = settings.duration("watch-progress-notify-interval");
         return requested.compareTo(MIN_PROGRESS_INTERVAL) < 0 ? MIN_PROGRESS_INTERVAL : requested;
     }
 

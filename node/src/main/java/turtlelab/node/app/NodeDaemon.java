@@ -64,7 +64,7 @@ final class NodeDaemon {
         LOG.info(
                 "turtled {} (etcd API {}), name {}, data dir {}",
                 NodeVersion.own(),
-                NodeVersion.ETCD,
+                config.behaviour().info().version(),
                 config.name(),
                 config.directories().data());
         LOG.info(

@@ -138,9 +138,13 @@ record NodeFactory(
 
     PeerTransport transport(NodeIdentity identity, PeerListener listener) {
         var urls = config.bootstrap().advertisedPeerUrls();
-        return new PeerTransport(
-                new LocalPeer(identity.cluster(), identity.member(), urls, time, security.peer()),
-                listener);
+        var transport =
+                new PeerTransport(
+                        new LocalPeer(
+                                identity.cluster(), identity.member(), urls, time, security.peer()),
+                        listener);
+        PeerMetrics.registerTraffic(transport, registry);
+        return transport;
     }
 
     MemberService members(LocalReplica replica, PeerTransport transport, PeerHttpClient calls) {
@@ -148,7 +152,8 @@ record NodeFactory(
                 new ReplicatedMembers(
                         replica,
                         new ReplicatedMembers.Dependencies(transport, calls, time),
-                        config.behaviour().strictReconfigCheck());
+                        config.behaviour().strictReconfigCheck(),
+                        config.behaviour().limits().maxLearners());
         new MetricsEndpoint(registry)
                 .counter(
                         "etcd_server_learner_promote_successes",
@@ -259,6 +264,7 @@ record NodeFactory(
                 new ClientPort.Settings(
                         ListenAddresses.of(config.urls().listenClient(), security.client()),
                         ListenAddresses.of(config.urls().listenMetrics(), security.client()),
+                        ListenAddresses.of(config.urls().listenHttp(), security.client()),
                         limits,
                         config.behaviour().limits().pings(),
                         NodeVersion.own(),
@@ -274,6 +280,7 @@ record NodeFactory(
                         security.authenticator(),
                         nodeMetrics,
                         registry,
+                        config.behaviour().info(),
                         shutdown);
         return ClientPort.open(
                 settings,

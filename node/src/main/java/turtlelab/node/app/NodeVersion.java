@@ -4,7 +4,6 @@ import java.util.Locale;
 
 /** The version output: etcd's four lines, which tools parse, followed by turtled's. */
 final class NodeVersion {
-    static final String ETCD = "3.4.23";
 
     /** The version when running outside a jar. */
     private static final String UNPACKED = "development";
@@ -17,7 +16,7 @@ final class NodeVersion {
         return version == null ? UNPACKED : version;
     }
 
-    static String text() {
+    static String text(String etcdVersion) {
         return """
         etcd Version: %s
         Git SHA: Not provided (this is turtled, which speaks etcd's API)
@@ -26,7 +25,7 @@ final class NodeVersion {
         turtled Version: %s
         """
                 .formatted(
-                        ETCD,
+                        etcdVersion,
                         Runtime.version(),
                         System.getProperty("os.name", "unknown").toLowerCase(Locale.ROOT),
                         System.getProperty("os.arch", "unknown"),

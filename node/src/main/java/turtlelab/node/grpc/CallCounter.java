@@ -4,6 +4,7 @@ import io.grpc.Status;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 
 /** The counters of one gRPC method: calls, messages and status codes. Thread-safe. */
 public final class CallCounter {
@@ -12,6 +13,8 @@ public final class CallCounter {
     private final LongAdder sent = new LongAdder();
     private final LongAdder failed = new LongAdder();
     private final Map<Status.Code, LongAdder> handled = new EnumMap<>(Status.Code.class);
+
+    private volatile Supplier<Runnable> timers = () -> () -> {};
 
     public CallCounter() {
         for (var code : Status.Code.values()) {
@@ -68,5 +71,14 @@ public final class CallCounter {
         if (code != Status.Code.OK) {
             failed.increment();
         }
+    }
+
+    /** Sets the source of timers, each of which records a latency when it is run. */
+    public void timeWith(Supplier<Runnable> source) {
+        timers = source;
+    }
+
+    Runnable startTimer() {
+        return timers.get();
     }
 }

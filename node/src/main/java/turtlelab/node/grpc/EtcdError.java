@@ -40,7 +40,9 @@ public enum EtcdError {
 
     NO_SPACE(RESOURCE_EXHAUSTED, "mvcc: database space exceeded"),
     TOO_MANY_REQUESTS(RESOURCE_EXHAUSTED, "too many requests"),
-    ANSWER_TOO_LARGE(RESOURCE_EXHAUSTED, "response too large; request less (writes were applied)"),
+    ANSWER_TOO_LARGE(
+            RESOURCE_EXHAUSTED,
+            "response too large; request less, or raise the heap (any writes were applied)"),
     ANSWERS_CROWDED(
             RESOURCE_EXHAUSTED,
             "too many large responses in flight; retry later (writes were applied)"),
@@ -107,6 +109,8 @@ public enum EtcdError {
     TRANSFER_TIMED_OUT(UNAVAILABLE, "request timed out, leader transfer took too long"),
     INVALID_COMPARE(INVALID_ARGUMENT, "invalid compare in txn request"),
     NOT_SUPPORTED(UNIMPLEMENTED, "not supported by this node"),
+    NO_DOWNGRADE(UNIMPLEMENTED, "turtled has one version; practise downgrades on real etcd"),
+    UNSUPPORTED_RANGE_STREAM(UNIMPLEMENTED, "RangeStream supports no sorting or revision filters"),
     UNKNOWN_ALARM(INVALID_ARGUMENT, "unknown alarm or action"),
     DEADLINE_EXCEEDED(Status.DEADLINE_EXCEEDED.withDescription("context deadline exceeded")),
     UNREADABLE(Status.INTERNAL.withDescription("grpc: error unmarshalling request")),

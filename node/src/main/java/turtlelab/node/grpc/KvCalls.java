@@ -4,6 +4,7 @@ import com.google.protobuf.MessageLite;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import turtlelab.api.CompactionRequest;
@@ -22,13 +23,13 @@ import turtlelab.node.replica.Outcome;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.Command;
-import turtlelab.node.state.ResponseBudget;
 import turtlelab.node.state.auth.AuthInfo;
 import turtlelab.node.state.auth.RequiredPermission;
 import turtlelab.node.state.mvcc.KvResponse;
 import turtlelab.node.state.mvcc.KvResult;
 import turtlelab.node.state.mvcc.Operation;
 import turtlelab.node.state.mvcc.OperationValidator;
+import turtlelab.node.state.mvcc.RangeScan;
 
 /**
  * The calls of etcd's KV service. Writes go through {@link Replica#execute}, linearizable reads
@@ -79,14 +80,28 @@ final class KvCalls {
         if (refusal.isPresent()) {
             return completed(RpcResult.failed(refusal.get()));
         }
-        return read(
-                request.getSerializable(),
-                auth,
-                range,
-                budget ->
-                        reply(
-                                replica.state().kv().range(range, budget),
-                                result -> ranged((KvResult.Ranged) result)));
+        return read(request.getSerializable(), auth, range, share -> readRange(range, share));
+    }
+
+    /** Reads a range whole, or opens it for sending in parts once it turns out to be large. */
+    private RpcResult<RangeResponse> readRange(
+            Operation.Range range, ResponseMemoryPool.Share share) {
+        var kv = replica.state().kv();
+        var left =
+                new AtomicLong(
+                        range.range().isSingle() ? Long.MAX_VALUE : RangeParts.MAX_WHOLE_BYTES);
+        var whole =
+                kv.range(range, bytes -> share.tryReserve(bytes) && left.addAndGet(-bytes) >= 0);
+        if (left.get() >= 0) {
+            return reply(whole, result -> ranged((KvResult.Ranged) result));
+        }
+        return switch (kv.scan(range, share)) {
+            case RangeScan.Refused(var rejection) -> RpcResult.refused(rejection);
+            case RangeScan.Open scan -> {
+                share.attach(new RangeParts(scan));
+                yield RpcResult.ok(ranged(scan.summary()));
+            }
+        };
     }
 
     CompletableFuture<RpcResult<TxnResponse>> txn(TxnRequest request, AuthInfo auth) {
@@ -174,9 +189,9 @@ final class KvCalls {
             boolean serializable,
             AuthInfo auth,
             Operation operation,
-            Function<ResponseBudget, RpcResult<A>> unguarded) {
+            Function<ResponseMemoryPool.Share, RpcResult<A>> unguarded) {
         var required = new RequiredPermission.Keys(operation);
-        Function<ResponseBudget, RpcResult<A>> read =
+        Function<ResponseMemoryPool.Share, RpcResult<A>> read =
                 budget -> guard.authorizedRead(auth, required, () -> unguarded.apply(budget));
         var readIndex =
                 serializable ? CompletableFuture.completedFuture(LOCAL_READ) : replica.readIndex();
@@ -196,7 +211,7 @@ final class KvCalls {
     private <A> CompletableFuture<RpcResult<A>> retryWithBudget(
             ResponseMemoryPool.Share share,
             RpcResult<A> rpcResult,
-            Function<ResponseBudget, RpcResult<A>> read) {
+            Function<ResponseMemoryPool.Share, RpcResult<A>> read) {
         if (!(rpcResult instanceof RpcResult.Failed<A>(var error))
                 || error != EtcdError.ANSWERS_CROWDED) {
             return completed(rpcResult);

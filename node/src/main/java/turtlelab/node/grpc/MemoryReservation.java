@@ -1,5 +1,6 @@
 package turtlelab.node.grpc;
 
+import java.util.Optional;
 import turtlelab.node.state.ResponseBudget;
 
 /**
@@ -18,6 +19,11 @@ public interface MemoryReservation extends ResponseBudget, AutoCloseable {
                 @Override
                 public void close() {}
             };
+
+    /** The keys that the response message omits for their size; readable until this is closed. */
+    default Optional<RangeParts> parts() {
+        return Optional.empty();
+    }
 
     @Override
     void close();

@@ -1,6 +1,7 @@
 package turtlelab.node.grpc;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,7 @@ public final class ResponseMemoryPool {
         private long used;
         private long counted;
         private boolean closed;
+        private Optional<RangeParts> parts = Optional.empty();
         private @Nullable CompletableFuture<Boolean> timeout;
 
         @Override
@@ -89,6 +91,16 @@ public final class ResponseMemoryPool {
             return granted.thenApply(has -> has && hold(need));
         }
 
+        /** Takes over an open range. */
+        synchronized void attach(RangeParts open) {
+            parts = Optional.of(open);
+        }
+
+        @Override
+        public synchronized Optional<RangeParts> parts() {
+            return parts;
+        }
+
         private boolean hold(long reserved) {
             synchronized (this) {
                 if (!closed) {
@@ -114,6 +126,8 @@ public final class ResponseMemoryPool {
         public void close() {
             synchronized (this) {
                 closed = true;
+                parts.ifPresent(it -> it.scan().close());
+                parts = Optional.empty();
             }
             releaseAll();
         }

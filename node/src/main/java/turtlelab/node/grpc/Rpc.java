@@ -42,7 +42,13 @@ public record Rpc<Q extends Message, A extends Message>(
     public CompletableFuture<RpcResult<A>> invoke(Q request, Metadata headers) {
         counter.start();
         counter.receive();
-        return begin(request, headers).handle(this::end);
+        var timer = counter.startTimer();
+        return begin(request, headers)
+                .handle(
+                        (result, failure) -> {
+                            timer.run();
+                            return end(result, failure);
+                        });
     }
 
     private CompletableFuture<RpcResult<A>> begin(Q request, Metadata headers) {
@@ -61,12 +67,13 @@ public record Rpc<Q extends Message, A extends Message>(
         counter.end(
                 switch (rpcResult) {
                     case RpcResult.Ok<A> _ -> Status.Code.OK;
-                    case RpcResult.Failed<A>(var error) -> error.code();
+                    case RpcResult.Failed<A>(var error) ->
+                            ResponseLimitLog.note(name(), error).code();
                 });
         return rpcResult;
     }
 
-    private EtcdError error(@Nullable Throwable failure) {
+    EtcdError error(@Nullable Throwable failure) {
         var cause = failure instanceof CompletionException ? failure.getCause() : failure;
         if (cause instanceof RejectedExecutionException) {
             return EtcdError.TOO_MANY_REQUESTS;

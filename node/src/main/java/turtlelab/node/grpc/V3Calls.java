@@ -21,6 +21,7 @@ import turtlelab.api.LockGrpc;
 import turtlelab.api.MaintenanceGrpc;
 import turtlelab.api.RangeRequest;
 import turtlelab.api.StatusRequest;
+import turtlelab.node.base.ServerInfo;
 import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.grpc.auth.AccountCalls;
 import turtlelab.node.grpc.auth.AccountReads;
@@ -61,7 +62,8 @@ public final class V3Calls {
             LockQueues queues,
             RequestLimits limits,
             Executor readers,
-            RequiredPermission toListMembers) {
+            RequiredPermission toListMembers,
+            ServerInfo info) {
         var table = new V3Calls(guard);
         return Stream.of(
                         table.kv(new KvCalls(guard, limits, readers)),
@@ -69,7 +71,7 @@ public final class V3Calls {
                         table.lease(new LeaseCalls(guard, lessor, readers)),
                         table.lock(new LockCalls(guard, queues)),
                         table.election(new ElectionCalls(guard, queues)),
-                        table.maintenance(new MaintenanceCalls(guard.replica())))
+                        table.maintenance(new MaintenanceCalls(guard.replica(), info)))
                 .<Rpc<?, ?>>flatMap(Function.identity())
                 .toList();
     }
@@ -192,7 +194,11 @@ public final class V3Calls {
                 rpc(
                         MaintenanceGrpc.getMoveLeaderMethod(),
                         "/maintenance/transfer-leadership",
-                        require(ROOT, maintenance::moveLeader)));
+                        require(ROOT, maintenance::moveLeader)),
+                rpc(
+                        MaintenanceGrpc.getDowngradeMethod(),
+                        "/maintenance/downgrade",
+                        require(ROOT, maintenance::downgrade)));
     }
 
     private <Q extends Message, A extends Message> Rpc<Q, A> rpc(

@@ -4,10 +4,12 @@ import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import java.util.List;
 import turtlelab.api.ElectionGrpc;
+import turtlelab.api.KVGrpc;
 import turtlelab.api.LeaseGrpc;
 import turtlelab.api.LockGrpc;
 import turtlelab.api.MaintenanceGrpc;
 import turtlelab.api.WatchRequest;
+import turtlelab.node.base.ServerInfo;
 import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.grpc.auth.AuthGuard;
 import turtlelab.node.grpc.lease.KeepAliveServer;
@@ -52,8 +54,9 @@ public final class V3Streams {
     }
 
     /** All streaming calls. */
-    public List<StreamingRpc<?, ?>> of(WatchHub watchHub, RequestLimits limits) {
-        var snapshot = SnapshotStream.server(replica);
+    public List<StreamingRpc<?, ?>> of(
+            WatchHub watchHub, RequestLimits limits, List<Rpc<?, ?>> unary, ServerInfo info) {
+        var snapshot = SnapshotStream.server(replica, info);
         var elections = new ElectionCalls(guard, queues);
         return List.of(
                 // No corruption filter: keepalives expose no local data, and waiting for the hash
@@ -69,6 +72,10 @@ public final class V3Streams {
                         "/election/observe",
                         guard.failOnAuthEnable(elections.observe())),
                 watch(new WatchCalls(guard, watchHub, limits.maxRequestBytes())),
+                StreamingRpc.of(
+                        KVGrpc.getRangeStreamMethod(),
+                        "/kv/rangestream",
+                        leader.wrap(RangeStream.server(unary))),
                 // Learners serve it too, and it needs no leader.
                 StreamingRpc.of(
                         MaintenanceGrpc.getSnapshotMethod(),

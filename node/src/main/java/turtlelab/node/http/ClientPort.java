@@ -1,5 +1,6 @@
 package turtlelab.node.http;
 
+import io.javalin.config.JavalinConfig;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import turtlelab.node.base.Closer;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.grpc.KeepalivePolicy;
@@ -54,6 +56,7 @@ public final class ClientPort implements AutoCloseable {
      * The settings of the port.
      *
      * @param metrics the addresses that serve only metrics and health
+     * @param http if there are any, only they serve HTTP, and the others only gRPC
      * @param version of this program, for {@code /version}
      * @param electionTimeout after three of these without a leader, streams that require one fail
      * @param access the rules for HTTP; they do not apply to gRPC
@@ -61,6 +64,7 @@ public final class ClientPort implements AutoCloseable {
     public record Settings(
             ListenAddresses addresses,
             ListenAddresses metrics,
+            ListenAddresses http,
             RequestLimits limits,
             KeepalivePolicy keepalive,
             String version,
@@ -75,6 +79,7 @@ public final class ClientPort implements AutoCloseable {
                 Duration electionTimeout) {
             this(
                     new ListenAddresses(addresses),
+                    new ListenAddresses(List.of()),
                     new ListenAddresses(List.of()),
                     limits,
                     KeepalivePolicy.STANDARD,
@@ -111,6 +116,7 @@ public final class ClientPort implements AutoCloseable {
                     Collections.max(List.of(MIN_HEALTH_TIMEOUT, settings.electionTimeout()));
             var health = new HealthEndpoint(services.replica(), healthTimeout, time);
             var http = new HttpApi(services, health, api, rpc, settings);
+            Consumer<JavalinConfig> routes = config -> http.addTo(config, module);
             var mux =
                     opening.add(
                             ConnectionMux.open(
@@ -118,17 +124,22 @@ public final class ClientPort implements AutoCloseable {
                                     List.of(
                                             new ProtocolRoute(
                                                     ProtocolMatcher.HTTP2, rpc.receiver())),
-                                    config -> http.addTo(config, module)));
+                                    settings.http().all().isEmpty() ? routes : _ -> {}));
 
-            if (!settings.metrics().all().isEmpty()) {
-                opening.add(
-                        ConnectionMux.open(
-                                new PortConfig("metrics", settings.metrics(), time),
-                                List.of(),
-                                config -> http.addMetrics(config.routes)));
-            }
+            opening.add(serveHttp("client", settings.http(), routes, time));
+            opening.add(
+                    serveHttp(
+                            "metrics", settings.metrics(), it -> http.addMetrics(it.routes), time));
             return new ClientPort(mux.addresses(), api, opening.keep());
         }
+    }
+
+    private static AutoCloseable serveHttp(
+            String name, ListenAddresses addresses, Consumer<JavalinConfig> routes, TimeSource time)
+            throws Exception {
+        return addresses.all().isEmpty()
+                ? () -> {}
+                : ConnectionMux.open(new PortConfig(name, addresses, time), List.of(), routes);
     }
 
     /** How many unary calls of v3 have ended with an error. */
@@ -145,7 +156,7 @@ public final class ClientPort implements AutoCloseable {
         var limits = settings.limits();
         // Patroni lists members before it logs in; allow that if client certificates are required.
         var toList =
-                settings.addresses().allowAnonymous()
+                settings.addresses().allowAnonymous() || settings.http().allowAnonymous()
                         ? RequiredPermission.Level.ANY_USER
                         : RequiredPermission.Level.ANYBODY;
         var guard = new AuthGuard(services.replica(), services.authenticator().tokens());
@@ -161,7 +172,8 @@ public final class ClientPort implements AutoCloseable {
                                 queues,
                                 limits,
                                 reads,
-                                toList));
+                                toList,
+                                services.info()));
         calls.addAll(
                 V3Calls.ofAccounts(
                         guard,
@@ -170,7 +182,7 @@ public final class ClientPort implements AutoCloseable {
         return new V3Api(
                 calls,
                 new V3Streams(guard, services.lessor(), queues, leader, corruption)
-                        .of(services.watchHub(), limits));
+                        .of(services.watchHub(), limits, calls, services.info()));
     }
 
     /** The bound addresses, in the order of the settings. */

@@ -5,6 +5,7 @@ import java.security.SecureRandom;
 import java.util.Optional;
 import turtlelab.node.auth.Authenticator;
 import turtlelab.node.auth.PasswordHasher;
+import turtlelab.node.base.ServerInfo;
 import turtlelab.node.consensus.FatalHandler;
 import turtlelab.node.lease.Lessor;
 import turtlelab.node.member.MemberService;
@@ -26,6 +27,7 @@ public record ClientServices(
         Authenticator authenticator,
         NodeMetrics nodeMetrics,
         PrometheusRegistry registry,
+        ServerInfo info,
         FatalHandler fatal) {
     /** Services without node metrics or auth tokens. */
     public ClientServices(
@@ -42,6 +44,7 @@ public record ClientServices(
                 new Authenticator(new PasswordHasher(new SecureRandom()), Optional.empty()),
                 NodeMetrics.UNKNOWN,
                 new PrometheusRegistry(),
+                ServerInfo.DEFAULT,
                 fatal);
     }
 }

@@ -3,12 +3,12 @@ package turtlelab.node.http;
 import io.javalin.http.Context;
 import java.util.Map;
 import turtlelab.common.base.Json;
+import turtlelab.node.base.ServerInfo;
 import turtlelab.node.consensus.RaftRole;
-import turtlelab.node.grpc.ApiLevel;
 import turtlelab.node.replica.Replica;
 
 /** The handler of {@code /debug/vars}: Raft status and alarms, unauthenticated as in etcd. */
-record DebugVars(Replica replica) {
+record DebugVars(Replica replica, ServerInfo info) {
     void serve(Context request) {
         var status = replica.status();
         var raft =
@@ -34,7 +34,7 @@ record DebugVars(Replica replica) {
                         "learner",
                         status.role() == RaftRole.LEARNER,
                         "version",
-                        ApiLevel.SERVER,
+                        info.version(),
                         "alarms",
                         alarms);
         request.contentType("application/json")

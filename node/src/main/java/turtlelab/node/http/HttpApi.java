@@ -11,10 +11,11 @@ import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import turtlelab.node.grpc.ApiLevel;
+import turtlelab.common.base.Json;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.V3Api;
 import turtlelab.node.grpc.server.RpcServer;
@@ -67,7 +68,7 @@ final class HttpApi {
         this.gateway = new JsonGateway(api, limits, requestTimeout.plus(GATEWAY_MARGIN), METHODS);
         this.health = health;
         this.bodies = new BodyBudget(rpc.requests());
-        this.probes = new ProbeEndpoints(services.replica(), requestTimeout);
+        this.probes = new ProbeEndpoints(services.replica(), requestTimeout, services.registry());
         this.metrics = new MetricsHandler(services, api, rpc.traffic());
         health.addTo(metrics.endpoint());
     }
@@ -90,14 +91,14 @@ final class HttpApi {
 
     private void addTo(RoutesConfig routes) {
         addMetrics(routes);
-        probes.addTo(routes);
         getOnly(routes, "/version", this::serveVersion);
-        getOnly(routes, "/debug/vars", new DebugVars(services.replica())::serve);
+        getOnly(routes, "/debug/vars", new DebugVars(services.replica(), services.info())::serve);
     }
 
     /** Adds the routes that a metrics URL serves. */
     void addMetrics(RoutesConfig routes) {
         getOnly(routes, "/health", health::serve);
+        probes.addTo(routes);
         METHODS.forEach(method -> routes.addHttpHandler(method, "/metrics", metrics::serve));
         routes.exception(NotFoundResponse.class, (_, request) -> notFound(request));
         routes.exception(IOException.class, HttpApi::unreadable);
@@ -196,11 +197,14 @@ final class HttpApi {
     }
 
     private void serveVersion(Context request) {
-        var cluster = services.replica().state().clusterVersion();
-        request.contentType("application/json")
-                .result(
-                        "{\"etcdserver\":\"%s\",\"etcdcluster\":\"%s\",\"turtled\":\"%s\"}"
-                                .formatted(ApiLevel.SERVER, cluster, version));
+        var info = services.info();
+        var versions = new LinkedHashMap<String, String>();
+        versions.put("etcdserver", info.version());
+        versions.put(
+                "etcdcluster", info.clusterVersion(services.replica().state().clusterVersion()));
+        versions.put("storage", info.storageVersion());
+        versions.put("turtled", version);
+        request.contentType("application/json").result(Json.write(versions));
     }
 
     /** Responds with 400 to a truncated or malformed body. */

@@ -18,7 +18,7 @@ final class MetricsHandler {
     MetricsHandler(ClientServices services, V3Api api, GrpcTraffic traffic) {
         this.endpoint = new MetricsEndpoint(services.registry());
         var member = new MemberMetrics(endpoint, services.replica());
-        member.register();
+        member.register(services.info());
         member.registerLeases(services.lessor());
         var store = new StoreMetrics(endpoint);
         store.register(services.replica());
@@ -29,7 +29,11 @@ final class MetricsHandler {
                 "etcd_debugging_auth_revision",
                 "The current revision of auth store.",
                 () -> services.replica().state().accounts().revision());
-        new RpcMetrics(endpoint, api).register();
+        var rpc = new RpcMetrics(endpoint, api);
+        rpc.register();
+        if (services.info().extensiveMetrics()) {
+            rpc.registerLatencies(services.registry());
+        }
         ProcessMetrics.addTo(endpoint);
     }
 

@@ -2,6 +2,9 @@ package turtlelab.node.http;
 
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
+import io.prometheus.metrics.core.metrics.Counter;
+import io.prometheus.metrics.core.metrics.Gauge;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +28,8 @@ import turtlelab.node.state.alarm.Alarm;
 final class ProbeEndpoints {
     private final Replica replica;
     private final Duration timeout;
+    private final Gauge lastResults;
+    private final Counter results;
 
     /** One check: empty when it passes, else why not. */
     private interface Check extends Callable<Optional<String>> {
@@ -32,7 +37,19 @@ final class ProbeEndpoints {
         Optional<String> call() throws InterruptedException;
     }
 
-    ProbeEndpoints(Replica replica, Duration timeout) {
+    ProbeEndpoints(Replica replica, Duration timeout, PrometheusRegistry registry) {
+        this.lastResults =
+                Gauge.builder()
+                        .name("etcd_server_healthcheck")
+                        .help("1 if the check last passed.")
+                        .labelNames("type", "name")
+                        .register(registry);
+        this.results =
+                Counter.builder()
+                        .name("etcd_server_healthchecks_total")
+                        .help("Checks by result.")
+                        .labelNames("type", "name", "status")
+                        .register(registry);
         this.replica = replica;
         this.timeout = timeout;
     }
@@ -72,13 +89,17 @@ final class ProbeEndpoints {
         return chosen;
     }
 
-    private static void serve(Context request, String path, SequencedMap<String, Check> checks)
+    private void serve(Context request, String path, SequencedMap<String, Check> checks)
             throws InterruptedException {
         var report = new StringBuilder();
         var failed = false;
         for (var check : checks.entrySet()) {
             var reason = check.getValue().call();
             failed |= reason.isPresent();
+            var type = path.substring(1);
+            lastResults.labelValues(type, check.getKey()).set(reason.isPresent() ? 0 : 1);
+            results.labelValues(type, check.getKey(), reason.isPresent() ? "error" : "success")
+                    .inc();
             report.append(reason.isPresent() ? "[-]" : "[+]").append(check.getKey());
             report.append(reason.map(why -> " failed: " + why).orElse(" ok")).append('\n');
         }

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import turtlelab.node.base.ServerInfo;
 import turtlelab.node.base.concurrent.BackgroundTask;
 import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.replica.Outcome;
@@ -18,7 +19,7 @@ import turtlelab.node.state.Command;
 public final class ClusterVersionMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterVersionMonitor.class);
     static final String LOWEST = "3.0.0";
-    static final String CURRENT = "3.4.0";
+    static final String CURRENT = ServerInfo.STORED_CLUSTER_VERSION;
     private static final String UNDECIDED = "not_decided";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Duration INITIAL_INTERVAL = Duration.ofMillis(10);
@@ -79,7 +80,7 @@ public final class ClusterVersionMonitor {
         try {
             var outcome = replica.execute(new Command.SetClusterVersion(version)).get();
             if (outcome instanceof Outcome.Applied) {
-                LOG.info("set the cluster version to {}", version);
+                LOG.debug("set the cluster version to {}", version);
             }
         } catch (ExecutionException e) {
             throw new IllegalStateException("the replica must not fail", e);

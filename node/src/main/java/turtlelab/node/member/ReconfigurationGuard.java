@@ -17,13 +17,15 @@ import turtlelab.node.state.Rejection;
 final class ReconfigurationGuard {
     private static final Duration MIN_CONNECTED_TIME = Duration.ofSeconds(5);
     private static final double READY_FRACTION = 0.9;
-    private static final int MAX_LEARNERS = 1;
 
     private final MemberId self;
     private final PeerConnectivity connectivity;
     private final boolean strict;
+    private final int maxLearners;
 
-    ReconfigurationGuard(MemberId self, PeerConnectivity connectivity, boolean strict) {
+    ReconfigurationGuard(
+            MemberId self, PeerConnectivity connectivity, boolean strict, int maxLearners) {
+        this.maxLearners = maxLearners;
         this.self = self;
         this.connectivity = connectivity;
         this.strict = strict;
@@ -37,7 +39,7 @@ final class ReconfigurationGuard {
             return Optional.of(Rejection.UNHEALTHY_CLUSTER);
         }
         var learners = members.list().stream().filter(MemberInfo::learner).count();
-        return learner && learners >= MAX_LEARNERS
+        return learner && learners >= maxLearners
                 ? Optional.of(Rejection.TOO_MANY_LEARNERS)
                 : Optional.empty();
     }

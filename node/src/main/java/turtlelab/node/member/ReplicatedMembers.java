@@ -48,9 +48,12 @@ public final class ReplicatedMembers implements MemberService {
      *
      * @param strict whether changes that could cost the quorum are refused
      */
-    public ReplicatedMembers(Replica replica, Dependencies dependencies, boolean strict) {
+    public ReplicatedMembers(
+            Replica replica, Dependencies dependencies, boolean strict, int maxLearners) {
         this.replica = replica;
-        this.guard = new ReconfigurationGuard(replica.self(), dependencies.connectivity(), strict);
+        this.guard =
+                new ReconfigurationGuard(
+                        replica.self(), dependencies.connectivity(), strict, maxLearners);
         this.forwarder = dependencies.forwarder();
         this.time = dependencies.time();
     }

@@ -1,8 +1,10 @@
 package turtlelab.node.replica;
 
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.zip.Checksum;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.state.KvCounters;
 import turtlelab.node.state.KvHash;
@@ -15,8 +17,10 @@ import turtlelab.node.state.auth.Accounts;
 import turtlelab.node.state.corruption.RevisionSpan;
 import turtlelab.node.state.lease.LeaseView;
 import turtlelab.node.state.mvcc.KvResponse;
+import turtlelab.node.state.mvcc.KvTables;
 import turtlelab.node.state.mvcc.KvView;
 import turtlelab.node.state.mvcc.Operation;
+import turtlelab.node.state.mvcc.RangeScan;
 import turtlelab.node.state.mvcc.index.KeyMemory;
 import turtlelab.node.state.v2.V2View;
 import turtlelab.node.state.v2.auth.V2AuthView;
@@ -148,6 +152,16 @@ final class CurrentState implements StateView {
         @Override
         public KvHash hash(long revision) {
             return read(now -> now.kv().hash(revision));
+        }
+
+        @Override
+        public KvHash etcdHash(long revision, BiConsumer<Checksum, KvTables.Version> encoder) {
+            return read(now -> now.kv().etcdHash(revision, encoder));
+        }
+
+        @Override
+        public RangeScan scan(Operation.Range range, ResponseBudget budget) {
+            return read(now -> now.kv().scan(range, budget));
         }
 
         @Override

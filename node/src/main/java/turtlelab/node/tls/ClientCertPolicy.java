@@ -8,6 +8,8 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import turtlelab.common.discovery.dns.ReverseLookup;
 import turtlelab.common.tls.CaTrustManager;
 import turtlelab.common.tls.CertificateInfo;
@@ -31,10 +33,10 @@ public record ClientCertPolicy(String crlFile, String commonName, String host, b
     @Override
     public Optional<String> check(List<X509Certificate> chain) {
         var certificate = new CertificateInfo(chain.getFirst());
-        if (!commonName.isEmpty() && !certificate.commonName().equals(commonName)) {
+        if (!commonName.isEmpty() && !matchesAny(commonName, certificate.commonName()::equals)) {
             return Optional.of(FAILED + "CN=" + commonName);
         }
-        if (!host.isEmpty() && !certificate.isValidFor(host)) {
+        if (!host.isEmpty() && !matchesAny(host, certificate::isValidFor)) {
             return Optional.of(FAILED + host);
         }
         try {
@@ -49,6 +51,12 @@ public record ClientCertPolicy(String crlFile, String commonName, String host, b
         } catch (TlsFileException e) { // fail closed: the CRL might list this certificate
             return Optional.of(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** A list separated by commas, as since etcd 3.5.15, or one name that has a comma. */
+    private static boolean matchesAny(String names, Predicate<String> matches) {
+        return matches.test(names)
+                || Stream.of(names.split(",", -1)).filter(it -> !it.isEmpty()).anyMatch(matches);
     }
 
     Set<BigInteger> revoked() {

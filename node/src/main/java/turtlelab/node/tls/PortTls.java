@@ -5,7 +5,6 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +30,6 @@ import turtlelab.node.base.UrlSet;
  */
 public final class PortTls {
     private static final Logger LOG = LoggerFactory.getLogger(PortTls.class);
-    private static final Duration AUTO_TLS_VALIDITY = Duration.ofDays(365);
 
     /** Of a port without certificates. */
     public static final PortTls NONE = new PortTls(PortTlsConfig.NONE);
@@ -61,7 +59,10 @@ public final class PortTls {
             var hosts = urls.urls().stream().map(HttpUrl::bareHost).distinct().toList();
             CertificateIssuer.selfSigned(
                             new CertificateIssuer.Request(
-                                    "etcd", "", hosts, Instant.now().plus(AUTO_TLS_VALIDITY)))
+                                    "etcd",
+                                    "",
+                                    hosts,
+                                    Instant.now().plus(config.autoTlsValidity())))
                     .write(Path.of(files.certificate()), Path.of(files.key()));
         }
         return new PortTls(config);

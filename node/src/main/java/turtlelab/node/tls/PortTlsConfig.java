@@ -1,5 +1,6 @@
 package turtlelab.node.tls;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import turtlelab.common.tls.TlsFiles;
@@ -16,6 +17,7 @@ public record PortTlsConfig(
         TlsFiles outboundFiles,
         boolean clientCertAuth,
         boolean autoTls,
+        Duration autoTlsValidity,
         ClientCertPolicy certPolicy,
         CipherSuites suites,
         TlsVersions versions) {
@@ -25,6 +27,7 @@ public record PortTlsConfig(
                     TlsFiles.NONE,
                     false,
                     false,
+                    Duration.ZERO,
                     new ClientCertPolicy("", "", "", false),
                     new CipherSuites(List.of()),
                     TlsVersions.ALL);
@@ -48,6 +51,7 @@ public record PortTlsConfig(
                                         TlsFiles.NONE,
                                         clientCertAuth,
                                         autoTls,
+                                        autoTlsValidity,
                                         certPolicy,
                                         suites,
                                         versions));

@@ -28,7 +28,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         HandshakeResponse.Status onHandshake(
                 HandshakeRequest handshake, ChannelHandlerContext connection);
 
-        void received(RaftMessage message);
+        void received(RaftMessage message, int bytes);
 
         /** A connection was closed for a reason worth logging. */
         void dropped(ChannelHandlerContext connection, String why);
@@ -112,7 +112,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
             throw new CorruptedFrameException(
                     "message sender or receiver does not match the handshake");
         }
-        listener.received(message);
+        listener.received(message, frame.content().readableBytes());
     }
 
     /**

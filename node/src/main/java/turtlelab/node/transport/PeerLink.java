@@ -36,6 +36,7 @@ final class PeerLink implements AutoCloseable {
     private final OutboundConnection.Events events;
     private final PeerSendQueue queue = new PeerSendQueue();
     private final ReconnectBackoff backOff = new ReconnectBackoff();
+    private final PeerTraffic traffic = new PeerTraffic();
     private int attempts;
     private @Nullable Channel channel;
     private volatile boolean closed;
@@ -66,9 +67,16 @@ final class PeerLink implements AutoCloseable {
 
     /** Queues a message, or drops it if the queue is full. Never blocks. */
     void send(RaftMessage message) {
+        if (!state.active()) {
+            traffic.sendFailures().increment();
+        }
         if (queue.offer(message) && !closed) {
             loop.execute(this::drain);
         }
+    }
+
+    PeerTraffic traffic() {
+        return traffic;
     }
 
     PeerStatus status() {
@@ -155,9 +163,10 @@ final class PeerLink implements AutoCloseable {
         var _ = loop.schedule(this::resolve, backOff.nextMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private static ByteBuf frame(Channel channel, RaftMessage message) {
-        return FrameWriter.frame(
-                channel.alloc(), PeerFrame.Kind.MESSAGE, MessageCodec.encode(message));
+    private ByteBuf frame(Channel to, RaftMessage message) {
+        var encoded = MessageCodec.encode(message);
+        traffic.sentBytes().add(encoded.remaining());
+        return FrameWriter.frame(to.alloc(), PeerFrame.Kind.MESSAGE, encoded);
     }
 
     /** Resolves the host on a separate thread, since DNS may block for seconds. */

@@ -1,9 +1,13 @@
 package turtlelab.node.transport;
 
+import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import turtlelab.node.base.MemberId;
 
 /** Metrics of the peer transport, under etcd's names. Thread-safe. */
@@ -36,6 +40,42 @@ public final class PeerMetrics {
                         .classicOnly()
                         .classicExponentialUpperBounds(FIRST_BOUND, 2, BOUNDS)
                         .register(registry);
+    }
+
+    /** Registers the counters of a transport's traffic. */
+    public static void registerTraffic(PeerTransport transport, PrometheusRegistry registry) {
+        record Series(
+                String name, String help, String label, Function<PeerTraffic, LongAdder> count) {}
+        for (var it :
+                List.of(
+                        new Series(
+                                "sent_bytes",
+                                "Bytes sent to a peer.",
+                                "To",
+                                PeerTraffic::sentBytes),
+                        new Series(
+                                "received_bytes",
+                                "Bytes received from a peer.",
+                                "From",
+                                PeerTraffic::receivedBytes),
+                        new Series(
+                                "sent_failures",
+                                "Messages for a disconnected peer.",
+                                "To",
+                                PeerTraffic::sendFailures))) {
+            CounterWithCallback.builder()
+                    .name("etcd_network_peer_" + it.name + "_total")
+                    .help(it.help)
+                    .labelNames(it.label)
+                    .callback(
+                            page ->
+                                    transport.forEachTraffic(
+                                            (peer, traffic) ->
+                                                    page.call(
+                                                            it.count.apply(traffic).doubleValue(),
+                                                            peer.hex())))
+                    .register(registry);
+        }
     }
 
     /** A member has answered a ping. */

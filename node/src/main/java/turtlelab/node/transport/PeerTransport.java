@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import turtlelab.node.base.ClusterId;
@@ -100,6 +101,10 @@ public final class PeerTransport implements RaftTransport, PeerConnectivity, Aut
                 removePeer(id);
             }
         }
+    }
+
+    void forEachTraffic(BiConsumer<MemberId, PeerTraffic> action) {
+        links.forEach((id, link) -> action.accept(id, link.traffic()));
     }
 
     /** The status of every other member, sorted by ID. */
@@ -213,7 +218,11 @@ public final class PeerTransport implements RaftTransport, PeerConnectivity, Aut
         }
 
         @Override
-        public void received(RaftMessage message) {
+        public void received(RaftMessage message, int bytes) {
+            var link = links.get(message.from());
+            if (link != null) {
+                link.traffic().receivedBytes().add(bytes);
+            }
             listener.received(message);
         }
 

@@ -93,19 +93,22 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
 
     /** Answers the progress requests of streams that have caught up. */
     void sendRequestedProgress() {
-        awaitingProgress.removeIf(
-                stream -> {
-                    if (stream.isClosed()) {
-                        return true;
-                    }
-                    if (stream.laggingCount > 0 || syncedTo < stream.progressRevision) {
-                        return false;
-                    }
-                    stream.progressRevision = 0;
-                    stream.respond(
-                            new WatchStreamResponse.Progress(WatchStreamResponse.ALL, syncedTo));
-                    return true;
-                });
+        awaitingProgress.removeIf(stream -> stream.isClosed() || trySendProgress(stream));
+    }
+
+    /** A client resumes from a notified revision, so none may precede a watch's start. */
+    private boolean trySendProgress(WatchStream stream) {
+        if (stream.laggingCount > 0 || syncedTo < stream.progressRevision) {
+            return false;
+        }
+        long start = stream.watches.values().stream().mapToLong(it -> it.next).max().orElse(0);
+        if (start - 1 <= syncedTo) {
+            stream.respond(new WatchStreamResponse.Progress(WatchStreamResponse.ALL, syncedTo));
+        } else if (start - 1 <= kv.revision()) {
+            return false;
+        }
+        stream.progressRevision = 0;
+        return true;
     }
 
     /** Sends progress notifications to the idle watches of streams that are due. */
@@ -261,7 +264,10 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
     private void notifyProgress(WatchStream stream) {
         for (var watch : stream.watches.values()) {
             if (watch.options.progress()) {
-                if (watch.idle && !watch.lagging && stream.isWritable()) {
+                if (watch.idle
+                        && !watch.lagging
+                        && watch.next - 1 <= syncedTo
+                        && stream.isWritable()) {
                     stream.respond(new WatchStreamResponse.Progress(watch.id, syncedTo));
                 }
                 watch.idle = true;

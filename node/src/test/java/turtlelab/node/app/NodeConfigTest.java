@@ -43,7 +43,7 @@ final class NodeConfigTest {
         assertThat(config.behaviour().limits())
                 .isEqualTo(
                         new NodeConfig.Limits(
-                                128, 1_572_864, Integer.MAX_VALUE, KeepalivePolicy.STANDARD));
+                                128, 1_572_864, Integer.MAX_VALUE, 1, KeepalivePolicy.STANDARD));
         assertThat(config.behaviour().enableV2()).isTrue();
         assertThat(config.behaviour().strictReconfigCheck()).isTrue();
     }

@@ -75,6 +75,19 @@ record OracleScript(List<Block> blocks) {
         return played;
     }
 
+    /** The played blocks that match neither of the script's responses. */
+    List<String> unknownResponses(List<String> played) {
+        var unknown = new ArrayList<String>();
+        for (int i = 0; i < blocks.size(); i++) {
+            var block = blocks.get(i);
+            if (!List.of(block.shown(block.expected(true)), block.shown(block.expected(false)))
+                    .contains(played.get(i))) {
+                unknown.add(played.get(i));
+            }
+        }
+        return unknown;
+    }
+
     /** Where the blocks that were played differ from the script. */
     List<String> mismatches(List<String> played, boolean isEtcd) {
         var mismatches = new ArrayList<String>();

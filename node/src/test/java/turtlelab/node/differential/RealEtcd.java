@@ -20,7 +20,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import turtlelab.common.base.TestFork;
 
-/** An etcd 3.4 with one member on free ports, with the identities that {@code FakeReplica} has. */
+/**
+ * The installed etcd, or {@code -Detcd.binary}, with one member on free ports, with the identities
+ * that {@code FakeReplica} has.
+ */
 public final class RealEtcd implements OracleServer {
     private static final String HOST = "127.6.%d.11".formatted(TestFork.number());
     private static final int START_SECONDS = 20;
@@ -54,13 +57,17 @@ public final class RealEtcd implements OracleServer {
 
     /** Returns when it serves. */
     public static RealEtcd start(Path dataDir, String... more) throws Exception {
+        return start(System.getProperty("etcd.binary", "etcd"), dataDir, more);
+    }
+
+    public static RealEtcd start(String program, Path dataDir, String... more) throws Exception {
         int port = freePort();
         var client = "http://" + HOST + ":" + port;
         var peer = "http://" + HOST + ":" + freePort();
         var command =
                 new ArrayList<>(
                         List.of(
-                                "etcd",
+                                program,
                                 "--enable-v2=true",
                                 "--data-dir=" + dataDir.resolve("data"),
                                 "--listen-client-urls=" + client,

@@ -30,6 +30,13 @@ final class ResponseMask {
                     Rule.of("(\"?hash\"?: ?)\\d+", "$1<hash>"),
                     Rule.of("(\\b(?:ID|lease): )(?!10276657743932975437)\\d{15,20}", "$1<new>"),
                     Rule.of("(\"turtled\":\")[^\"]+", "$1<version>"),
+                    // Versions, and the fields of etcd 3.6, which CurrentEtcdTest checks.
+                    Rule.of("\"3\\.[45]\\.\\d+\"", "\"<etcd>\""),
+                    Rule.of(
+                            ",\"(storage|storageVersion|dbSizeQuota|hash_revision)\":\"[^\"]*\"",
+                            ""),
+                    Rule.of(" (storageVersion|dbSizeQuota|hash_revision): \\S+", ""),
+                    Rule.of(",\"downgradeInfo\":\\{}| downgradeInfo \\{ }", ""),
                     // The remaining TTL of a lease.
                     Rule.of("(TTL: )\\d+( grantedTTL)", "$1<left>$2"),
                     Rule.of("(\"TTL\":\")\\d+(\",\"grantedTTL\")", "$1<left>$2"),

@@ -11,7 +11,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.FieldSource;
+import turtlelab.common.base.RealComponents;
 import turtlelab.common.base.ThoroughMode;
 
 /**
@@ -26,11 +27,7 @@ class V3ScriptTest {
                     "corners", "json", "rare");
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "kv", "txn", "watch", "lease", "queue", "gateway", "upkeep", "members", "cli",
-                "corners", "json", "rare"
-            })
+    @FieldSource("SCRIPTS")
     void aWholeNodeAnswersAsEtcdDid(String name, @TempDir Path folder) throws Exception {
         RealEtcd.assumeInstalled("etcdctl", "etcd-client");
         var script = OracleScript.parse(read(name));
@@ -41,11 +38,7 @@ class V3ScriptTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "kv", "txn", "watch", "lease", "queue", "gateway", "upkeep", "members", "cli",
-                "corners", "json", "rare"
-            })
+    @FieldSource("SCRIPTS")
     void aRealEtcdStillAnswersSo(String name, @TempDir Path folder) throws Exception {
         boolean records = Boolean.getBoolean("v3.record");
         if (!records) {
@@ -63,6 +56,23 @@ class V3ScriptTest {
                 return;
             }
             assertThat(script.mismatches(played, true)).isEmpty();
+        }
+    }
+
+    /** The files in {@code 3.5} hold each response of etcd 3.5 that is neither ours nor 3.4's. */
+    @ParameterizedTest
+    @FieldSource("SCRIPTS")
+    void etcd35DiffersOnlyAsRecorded(String name, @TempDir Path folder) throws Exception {
+        var program = RealComponents.etcd35().resolve("etcd");
+        var script = OracleScript.parse(read(name));
+        try (var etcd = RealEtcd.start(program.toString(), folder);
+                var scriptRunner = new OracleScriptRunner(etcd)) {
+            var differing =
+                    String.join("\n", script.unknownResponses(script.play(scriptRunner, true)));
+            if (Boolean.getBoolean("v3.record")) {
+                Files.writeString(file("3.5/" + name), differing);
+            }
+            assertThat(differing).isEqualTo(read("3.5/" + name));
         }
     }
 

@@ -62,7 +62,7 @@ class EtcdctlTest {
                         "8e9e05c52164694d, started, default, http://localhost:2380,"
                                 + " http://localhost:2379, false\n");
         assertThat(etcdctl("", "endpoint", "status"))
-                .contains(", 8e9e05c52164694d, 3.4.23, ", ", true, false, 2, ");
+                .contains(", 8e9e05c52164694d, 3.5.30, ", ", true, false, 2, ");
         assertThat(etcdctl("", "endpoint", "health"))
                 .contains("is healthy: successfully committed proposal");
     }

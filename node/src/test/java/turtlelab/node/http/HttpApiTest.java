@@ -79,8 +79,8 @@ class HttpApiTest {
     void theVersionNamesTheApiTheClusterAndOurOwn() throws Exception {
         assertThat(get("/version").body())
                 .isEqualTo(
-                        "{\"etcdserver\":\"3.4.23\",\"etcdcluster\":\"3.4.0\","
-                                + "\"turtled\":\"0.0.1-test\"}");
+                        "{\"etcdserver\":\"3.5.30\",\"etcdcluster\":\"3.5.0\",\"storage\":\"3.5.0\","
+                            + "\"turtled\":\"0.0.1-test\"}");
     }
 
     @Test
@@ -144,7 +144,7 @@ class HttpApiTest {
                         "etcd_server_is_leader 1\n",
                         "etcd_server_leader_changes_seen_total 0\n",
                         "etcd_server_id{server_id=\"8e9e05c52164694d\"} 1\n",
-                        "etcd_cluster_version{cluster_version=\"3.4\"} 1\n",
+                        "etcd_cluster_version{cluster_version=\"3.5\"} 1\n",
                         "etcd_debugging_mvcc_current_revision 2\n",
                         "grpc_server_started_total{grpc_method=\"Put\","
                                 + "grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"} 2\n",

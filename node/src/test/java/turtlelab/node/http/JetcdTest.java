@@ -127,7 +127,7 @@ class JetcdTest {
     @Test
     void theStatusNamesLeaderAndVersion() throws Exception {
         var status = wait(client.getMaintenanceClient().statusMember(port.url()));
-        assertThat(status.getVersion()).isEqualTo("3.4.23");
+        assertThat(status.getVersion()).isEqualTo("3.5.30");
         assertThat(status.getLeader()).isEqualTo(0x8e9e05c52164694dL);
     }
 

@@ -38,6 +38,7 @@ public final class TestPort implements AutoCloseable {
                         new ClientPort.Settings(
                                 new ListenAddresses(List.of(new InetSocketAddress(HOST, 0))),
                                 new ListenAddresses(List.of()),
+                                new ListenAddresses(List.of()),
                                 limits,
                                 KeepalivePolicy.STANDARD,
                                 "0.0.1-test",

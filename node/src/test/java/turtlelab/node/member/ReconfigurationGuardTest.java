@@ -97,7 +97,7 @@ final class ReconfigurationGuardTest {
     }
 
     private ReconfigurationGuard guard(boolean strict) {
-        return new ReconfigurationGuard(SELF, peer -> Optional.ofNullable(up.get(peer)), strict);
+        return new ReconfigurationGuard(SELF, peer -> Optional.ofNullable(up.get(peer)), strict, 1);
     }
 
     /** Members 1 to n are connected, the first of which is this one. */

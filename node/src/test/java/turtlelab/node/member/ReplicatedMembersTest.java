@@ -29,7 +29,8 @@ final class ReplicatedMembersTest {
                                 throw new AssertionError("this member leads");
                             },
                             at(1507285073)),
-                    true);
+                    true,
+                    1);
 
     @Test
     void anAddedMemberHasTheIdentityOfTheSecondSeed() {

@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
+import java.util.zip.Checksum;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.ClusterId;
 import turtlelab.node.base.MemberId;
@@ -29,6 +31,7 @@ import turtlelab.node.state.ResponseBudget;
 import turtlelab.node.state.StateView;
 import turtlelab.node.state.corruption.HashCheckpoint;
 import turtlelab.node.state.corruption.StateHashes;
+import turtlelab.node.state.mvcc.KvTables;
 import turtlelab.node.storage.SnapshotMetadata;
 import turtlelab.node.storage.StateSnapshotReader;
 import turtlelab.node.storage.Storage;
@@ -222,6 +225,12 @@ public final class FakeReplica implements Replica {
         @Override
         public MaintenanceMetrics metrics() {
             return new MaintenanceMetrics();
+        }
+
+        @Override
+        public CompletableFuture<KvHash> etcdHash(
+                long revision, BiConsumer<Checksum, KvTables.Version> encoder) {
+            return CompletableFuture.completedFuture(state.kv().etcdHash(revision, encoder));
         }
 
         @Override

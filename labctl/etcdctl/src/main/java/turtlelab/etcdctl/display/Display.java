@@ -120,8 +120,8 @@ public interface Display {
         throw unsupported();
     }
 
-    /** Writes a user or role response; {@code lines} is its human-readable form. */
-    default void accounts(Message response, List<String> lines) {
+    /** Writes any other response; {@code lines} is its human-readable form. */
+    default void message(Message response, List<String> lines) {
         throw unsupported();
     }
 

@@ -221,9 +221,9 @@ public final class FieldsDisplay implements Display {
     }
 
     @Override
-    public void accounts(Message response, List<String> lines) {
+    public void message(Message response, List<String> lines) {
         if (response instanceof AuthUserGetResponse || response instanceof AuthUserListResponse) {
-            Display.super.accounts(response, lines);
+            Display.super.message(response, lines);
         }
         header(
                 (ResponseHeader)

@@ -83,7 +83,7 @@ abstract class MessageDisplay implements Display {
     }
 
     @Override
-    public void accounts(Message response, List<String> lines) {
+    public void message(Message response, List<String> lines) {
         write(response);
     }
 

@@ -236,7 +236,7 @@ public final class SimpleDisplay implements Display {
     }
 
     @Override
-    public void accounts(Message response, List<String> lines) {
+    public void message(Message response, List<String> lines) {
         lines.forEach(out::println);
     }
 

@@ -1,6 +1,8 @@
 package turtlelab.etcdctl.v3;
 
+import io.grpc.Channel;
 import turtlelab.api.KVGrpc;
+import turtlelab.api.RangeRequest;
 import turtlelab.api.RangeResponse;
 import turtlelab.api.TxnRequest;
 import turtlelab.common.base.StdStreams;
@@ -30,7 +32,12 @@ final class V3KvCommands {
 
     RangeResponse get(ParsedFlags flags, Display display) throws GrpcCallException {
         var request = CtlKvRequests.get(flags);
-        var response = cluster.read(channel -> KVGrpc.newBlockingStub(channel).range(request));
+        var response =
+                cluster.read(
+                        it ->
+                                flags.isOn("stream")
+                                        ? readInParts(it, request)
+                                        : KVGrpc.newBlockingStub(it).range(request));
         if (flags.isOn("count-only") && !(display instanceof FieldsDisplay)) {
             throw CtlErrors.badArguments("--count-only is only for `--write-out=fields`");
         }
@@ -41,6 +48,14 @@ final class V3KvCommands {
         }
         display.get(response);
         return response;
+    }
+
+    private static RangeResponse readInParts(Channel channel, RangeRequest request) {
+        var whole = RangeResponse.newBuilder();
+        KVGrpc.newBlockingStub(channel)
+                .rangeStream(request)
+                .forEachRemaining(it -> whole.mergeFrom(it.getRangeResponse()));
+        return whole.build();
     }
 
     void delete(ParsedFlags flags, Display display) throws GrpcCallException {

@@ -45,8 +45,13 @@ final class V3MemberCommands {
         return ClusterGrpc.newBlockingStub(channel);
     }
 
-    void list() throws GrpcCallException {
-        var request = MemberListRequest.getDefaultInstance();
+    void list(ParsedFlags flags) throws GrpcCallException {
+        var consistency = flags.text("consistency", "s");
+        if (!consistency.matches("[ls]")) {
+            throw CtlErrors.badArguments("unknown consistency flag " + GoText.quoted(consistency));
+        }
+        var request =
+                MemberListRequest.newBuilder().setLinearizable(consistency.equals("l")).build();
         display.memberList(cluster.read(channel -> stub(channel).memberList(request)));
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import turtlelab.api.DowngradeRequest.DowngradeAction;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.StdStreams;
 import turtlelab.common.tls.TlsFiles;
@@ -157,7 +158,7 @@ public final class V3Program {
             case LEASE_TIME_TO_LIVE -> leases.timeToLive(flags);
             case LEASE_LIST -> leases.list();
             case LEASE_KEEP_ALIVE -> leases.keepAlive(flags, streams.out());
-            case MEMBER_LIST -> members.list();
+            case MEMBER_LIST -> members.list(flags);
             case MEMBER_ADD -> members.add(flags, guard);
             case MEMBER_REMOVE -> members.remove(flags);
             case MEMBER_UPDATE -> members.update(flags);
@@ -173,6 +174,9 @@ public final class V3Program {
             case SNAPSHOT_STATUS -> snapshots.status(flags);
             case SNAPSHOT_RESTORE ->
                     snapshots.restore(flags, command.flags().stream().map(FlagSpec::name).toList());
+            case DOWNGRADE_VALIDATE -> maintenance.downgrade(DowngradeAction.VALIDATE, flags);
+            case DOWNGRADE_ENABLE -> maintenance.downgrade(DowngradeAction.ENABLE, flags);
+            case DOWNGRADE_CANCEL -> maintenance.downgrade(DowngradeAction.CANCEL, flags);
             case MOVE_LEADER -> endpoints.moveLeader(flags);
             default -> new V3AuthCommands(cluster, flags, display, streams).run(command);
         }

@@ -26,6 +26,7 @@ public enum V3Subcommand {
             FlagSpec.number("min-mod-rev", "minimum modification revision"),
             FlagSpec.number("max-mod-rev", "maximum modification revision"),
             FlagSpec.onOff("count-only", "print only the count; needs -w fields"),
+            FlagSpec.onOff("stream", "read in parts, with RangeStream"),
             FlagSpec.onOff("keys-only", "no values"),
             FlagSpec.onOff("print-value-only", "no keys")),
     DEL(
@@ -50,7 +51,7 @@ public enum V3Subcommand {
     LEASE_KEEP_ALIVE("lease keep-alive", FlagSpec.onOff("once", "renew once and exit")),
     LOCK("lock", FlagSpec.number("ttl", "session TTL in seconds (10)")),
     ELECT("elect", FlagSpec.onOff("listen", "observe who leads").or('l')),
-    MEMBER_LIST("member list"),
+    MEMBER_LIST("member list", FlagSpec.text("consistency", "l (linearizable) or s (the default)")),
     MEMBER_ADD(
             "member add",
             FlagSpec.text("peer-urls", "the new member's peer URLs, separated by commas"),
@@ -84,9 +85,13 @@ public enum V3Subcommand {
             FlagSpec.text("data-dir", "data dir to create (NAME.etcd)"),
             FlagSpec.text("wal-dir", "WAL dir, if outside the data dir"),
             FlagSpec.onOff("skip-hash-check", "for a file without its checksum"),
+            FlagSpec.number("initial-memory-map-size", "accepted"),
             FlagSpec.number("bump-revision", "increase the revision by this amount"),
             FlagSpec.onOff("mark-compacted", "mark it compacted, which cancels old watches")),
     MOVE_LEADER("move-leader"),
+    DOWNGRADE_VALIDATE("downgrade validate"),
+    DOWNGRADE_ENABLE("downgrade enable"),
+    DOWNGRADE_CANCEL("downgrade cancel"),
     USER_ADD(
             "user add",
             FlagSpec.onOff("interactive", "ask twice; else read one line (true)"),
@@ -118,6 +123,7 @@ public enum V3Subcommand {
             "make-mirror",
             FlagSpec.text("prefix", "only keys with this prefix"),
             FlagSpec.number("rev", "only changes from this revision on, no first copy"),
+            FlagSpec.number("max-txn-ops", "most operations in one transaction (128)"),
             FlagSpec.text("dest-prefix", "prefix in the destination"),
             FlagSpec.onOff("no-dest-prefix", "strip the prefix in the destination"),
             FlagSpec.onOff("dest-insecure-transport", "--insecure-transport for the destination"),

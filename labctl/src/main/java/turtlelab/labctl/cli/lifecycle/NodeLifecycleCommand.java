@@ -42,6 +42,7 @@ abstract class NodeLifecycleCommand implements Callable<Integer> {
         var lab = options.existing();
         var nodes = NodeArguments.named(lab, names);
         try (var progress = options.session().progress(interruptHint)) {
+            options.updateHeap(lab, progress);
             act(lab, nodes, progress, timeout.limit(lab));
         }
         return ExitCodes.OK;

@@ -15,6 +15,7 @@ import turtlelab.labctl.cli.support.NodeArguments;
 import turtlelab.labctl.cli.support.StatusPrinter;
 import turtlelab.labctl.incident.IncidentStore;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.kube.KubeControlPlane;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.slowmotion.SlowMotionMessages;
 
@@ -73,7 +74,8 @@ public final class StatusCommand implements Callable<Integer> {
             out.print(CLEAR);
         }
         StatusPrinter.table(status, terminal).forEach(out::println);
-        out.print(StatusPrinter.settings(lab, status));
+        out.print(StatusPrinter.versions(lab, status) + StatusPrinter.settings(lab, status));
+        new KubeControlPlane(lab).status().forEach(out::println);
         FaultPrinter.lines(lab).forEach(out::println);
         var clockSpeed = lab.faultDaemon().pace();
         if (clockSpeed != ClockSpeed.FULL) {

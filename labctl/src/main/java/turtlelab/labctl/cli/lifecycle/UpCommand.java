@@ -16,6 +16,7 @@ import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.FaultPrinter;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.NodeCountOption;
+import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.SetOptions;
 import turtlelab.labctl.cli.support.StatusPrinter;
 import turtlelab.labctl.cli.support.TimeoutOption;
@@ -50,6 +51,7 @@ public final class UpCommand implements Callable<Integer> {
     @Mixin private final LabOptions options = new LabOptions();
     @Mixin private final NodeCountOption count = new NodeCountOption();
     @Mixin private final SetOptions set = new SetOptions();
+    @Mixin private final BinaryOption binary = new BinaryOption();
     @Mixin private final TimeoutOption timeout = new TimeoutOption();
 
     @Parameters(arity = "0..1", paramLabel = "N", description = "The same as --nodes N.")
@@ -74,21 +76,36 @@ public final class UpCommand implements Callable<Integer> {
             names = "--from",
             paramLabel = "FILE",
             description =
-                    "Begin a new lab with the data of a snapshot, of turtled or of etcd 3.4 to 3.6,"
+                    "Begin a new lab with the data of a snapshot, of turtled or of etcd 3.4 to 3.7,"
                             + " or of a stopped etcd's member/snap/db.")
     private @Nullable Path from;
+
+    @Option(
+            names = "--bump-revision",
+            paramLabel = "N",
+            description =
+                    "With --from: begin N revisions later and mark them compacted, so that watchers"
+                            + " such as Kubernetes drop their caches.")
+    private long bump;
 
     @Option(names = "--json", description = "Print the nodes as JSON.")
     private boolean json;
 
     @Override
     public Integer call() throws InterruptedException {
+        if (bump < 0 || (bump > 0 && from == null)) {
+            throw OptionValues.invalid("--bump-revision needs --from and a positive number");
+        }
         if (tls) {
             CertificateIssuer.warmUp();
         }
-        var lab = set.toCreate(secured(options.toCreate(count.or(nodes))));
+        var lab =
+                binary.toCreate(
+                        set.toCreate(secured(options.toCreate(count.or(nodes)))),
+                        options.session());
         var session = options.session();
         try (var progress = session.progress(INTERRUPT_HINT)) {
+            options.updateHeap(lab, progress);
             SetOptions.warnings(lab.lab(), session.environment()).forEach(progress::note);
             new FaultStore(lab.faultDaemon())
                     .effective().faults().stream()
@@ -99,7 +116,7 @@ public final class UpCommand implements Callable<Integer> {
                                                     FaultPrinter.line(it, FaultStore.now())
                                                             + ": see `labctl fault heal`"));
             if (from != null) {
-                new RestoreAction(lab, progress).from(session.folder().resolve(from));
+                new RestoreAction(lab, progress).from(session.folder().resolve(from), bump);
             }
             new UpAction(lab, progress, timeout.limit(lab))
                     .run(
@@ -129,6 +146,9 @@ public final class UpCommand implements Callable<Integer> {
 
     private static String firstCommand(LiveLab lab) {
         var first = lab.lab().nodes().getFirst();
+        if (!lab.lab().tls() && !lab.engine().servesV2(first)) {
+            return "labctl ctl endpoint health";
+        }
         if (!lab.lab().tls() && !lab.endpoint(first).equals(lab.urls(first).client())) {
             return "labctl ctl cluster-health"; // etcdctl would dial the advertised URLs
         }
@@ -169,7 +189,7 @@ public final class UpCommand implements Callable<Integer> {
                         lab.lab().engine(),
                         leader,
                         lab.endpoints(),
-                        StatusPrinter.settings(lab, status),
+                        StatusPrinter.versions(lab, status) + StatusPrinter.settings(lab, status),
                         noSpace,
                         lab.lab().tls()
                                 ? "All ports require a certificate of this lab: see `labctl certs"

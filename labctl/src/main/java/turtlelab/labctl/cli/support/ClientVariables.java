@@ -41,7 +41,7 @@ public final class ClientVariables {
                 export(KEY, files.key()));
     }
 
-    private static String export(String name, String value) {
+    public static String export(String name, String value) {
         return "export " + name + "=" + ShellCommand.of(value).commandLine();
     }
 

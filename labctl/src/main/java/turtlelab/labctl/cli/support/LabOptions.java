@@ -16,6 +16,7 @@ import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Seat;
+import turtlelab.labctl.render.ProgressReporter;
 
 /**
  * The options that select a command's lab. An existing lab keeps the configuration that it was
@@ -96,6 +97,22 @@ public final class LabOptions {
                                         LabException.Kind.CONFIGURATION,
                                         NO_LAB.formatted(folder().path().getParent())
                                                 + seatHint()));
+    }
+
+    /** Takes over a changed {@code heap} of the lab's file, for the nodes' next start. */
+    public void updateHeap(LiveLab lab, ProgressReporter progress) {
+        if (!location().hasFile() || !lab.folder().isRecorded()) {
+            return;
+        }
+        try {
+            var heap = location().lab().heap();
+            if (!heap.equals(lab.lab().heap())) {
+                lab.reconfigure(lab.lab().withHeap(heap));
+                progress.note("heap is %s from each node's next start".formatted(heap));
+            }
+        } catch (LabException e) {
+            progress.note("heap stays %s: %s".formatted(lab.lab().heap(), e.getMessage()));
+        }
     }
 
     /** An extra message line if other seats have labs here; otherwise empty. */

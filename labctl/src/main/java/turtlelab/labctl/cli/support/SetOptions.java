@@ -47,26 +47,11 @@ public final class SetOptions {
     }
 
     /**
-     * Changes an existing lab's settings for the next start. A setting without a node name applies
-     * only to the given nodes.
+     * An existing lab with these settings. One without a node name applies only to the given nodes.
      *
      * @throws LabException if a setting is invalid
      */
-    public void apply(LiveLab lab, List<NodeSpec> nodes) {
-        if (!given.isEmpty()) {
-            lab.reconfigure(withSettings(lab.lab(), nodes).settings());
-        }
-    }
-
-    /** Warnings about settings and environment variables that have no effect. */
-    public static List<String> warnings(Lab lab, Map<String, String> environment) {
-        var ignored = IgnoredEnvironment.warnings(environment, lab.settings()).stream();
-        var noEffect = lab.settings().ignoredByTurtled().map("turtled ignores %s"::formatted);
-        return Stream.concat(ignored, lab.engine() == Engine.TURTLED ? noEffect : Stream.of())
-                .toList();
-    }
-
-    private Lab withSettings(Lab lab, List<NodeSpec> nodes) {
+    public Lab withSettings(Lab lab, List<NodeSpec> nodes) {
         var settings = lab.settings();
         for (var text : given) {
             settings = Assignment.of(text).applyTo(settings, lab, nodes);
@@ -76,6 +61,18 @@ public final class SetOptions {
         } catch (IllegalArgumentException e) {
             throw OptionValues.invalid("%s: %s".formatted(asArguments(), e.getMessage()));
         }
+    }
+
+    public boolean isGiven() {
+        return !given.isEmpty();
+    }
+
+    /** Warnings about settings and environment variables that have no effect. */
+    public static List<String> warnings(Lab lab, Map<String, String> environment) {
+        var ignored = IgnoredEnvironment.warnings(environment, lab.settings()).stream();
+        var noEffect = lab.settings().ignoredByTurtled().map("turtled ignores %s"::formatted);
+        return Stream.concat(ignored, lab.engine() == Engine.TURTLED ? noEffect : Stream.of())
+                .toList();
     }
 
     /** One setting. */

@@ -4,14 +4,18 @@ import static java.util.Comparator.comparingLong;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import turtlelab.common.base.Json;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.client.NodeStatus;
 import turtlelab.labctl.fault.FaultInjector;
+import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.status.EffectiveSettings;
 import turtlelab.labctl.lab.status.LabStatus;
@@ -63,6 +67,30 @@ public final class StatusPrinter {
                         ? EffectiveSettings.of(lab, probe).toString()
                         : lab.lab().settings().toString();
         return text.isEmpty() ? "" : "settings: %s%n".formatted(text);
+    }
+
+    /** A line with the versions of real etcd; empty for turtled. */
+    public static String versions(LiveLab lab, LabStatus probe) {
+        var names = new TreeMap<String, List<String>>();
+        for (var report : probe.reports()) {
+            report.status()
+                    .map(NodeStatus::version)
+                    .filter(it -> !it.isEmpty())
+                    .ifPresent(
+                            it ->
+                                    names.computeIfAbsent(it, _ -> new ArrayList<>())
+                                            .add(report.node().name()));
+        }
+        return lab.lab().engine() != Engine.ETCD || names.isEmpty()
+                ? ""
+                : names.entrySet().stream()
+                        .map(
+                                it ->
+                                        "etcd %s on %s"
+                                                .formatted(
+                                                        it.getKey(),
+                                                        String.join(", ", it.getValue())))
+                        .collect(Collectors.joining("; ", "versions: ", "\n"));
     }
 
     /** Recovery instructions if the database is full; otherwise empty. */

@@ -30,7 +30,7 @@ final class StaleRestoreScenario implements IncidentScenario {
         writeHistory(scenarioSetup, before, snapshot);
         new DownAction(before, ProgressReporter.silent(), ScenarioSetup.TIMEOUT).run();
         var lab = scenarioSetup.plan(it -> it);
-        new RestoreAction(lab, ProgressReporter.silent()).from(snapshot);
+        new RestoreAction(lab, ProgressReporter.silent()).from(snapshot, 0);
         var nodes = scenarioSetup.create(lab).lab().nodes();
         var context =
                 new IncidentContext(

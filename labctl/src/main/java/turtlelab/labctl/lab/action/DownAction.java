@@ -6,6 +6,7 @@ import turtlelab.common.base.InParallel;
 import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.kube.KubeControlPlane;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
@@ -26,6 +27,7 @@ public final class DownAction {
 
     /** Takes the whole lab down. */
     public void run() throws InterruptedException {
+        new KubeControlPlane(lab).remove();
         lab.faultDaemon().stop(); // first, or it might start what is stopped here
         new StopAction(lab, progress, timeout).runOrKill(reachableNodes());
         if (lab.driver().reservesAddresses()) {

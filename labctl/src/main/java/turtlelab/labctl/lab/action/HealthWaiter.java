@@ -164,7 +164,7 @@ public final class HealthWaiter {
     private LabException died(NodeSpec node) {
         var log = log(node);
         var lines =
-                lab.logSinceLaunch(node, LOG_LINES).stream()
+                logTail(node).stream()
                         .map(line -> "  " + line)
                         .collect(Collectors.joining(System.lineSeparator()));
         return new LabException(
@@ -175,6 +175,16 @@ public final class HealthWaiter {
                                 LabMembership.nonMemberFix(lab, node).orElse("try `labctl doctor`"),
                                 log,
                                 lines.isEmpty() ? "  (no output since this start)" : lines));
+    }
+
+    /** The end of the log; a Go panic has its reason before a long stack trace. */
+    private List<String> logTail(NodeSpec node) {
+        var lines = lab.logSinceLaunch(node, 20 * LOG_LINES);
+        var panic =
+                lines.stream().dropWhile(it -> !it.startsWith("panic: ")).limit(LOG_LINES).toList();
+        return panic.isEmpty()
+                ? lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size())
+                : panic;
     }
 
     private LabException timedOut(LabStatus probe) {

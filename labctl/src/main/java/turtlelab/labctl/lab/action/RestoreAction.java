@@ -39,11 +39,11 @@ public final class RestoreAction {
      *
      * @throws LabException when the lab has data already, or the file is refused
      */
-    public void from(Path file) throws InterruptedException {
+    public void from(Path file, long bumpedRevisions) throws InterruptedException {
         checkNew();
         new LabPreflight(lab).check(nodes);
         lab.prepare(progress::note);
-        var snapshot = new SnapshotTool(lab, file);
+        var snapshot = new SnapshotTool(lab, file, bumpedRevisions);
         snapshot.check().forEach(progress::note);
         var staging = lab.folder().path().resolve("restoring");
         FileTree.remove(staging);

@@ -18,7 +18,7 @@ import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 
 /** A wrapper around the engine's own tools for checking and restoring a snapshot. */
-record SnapshotTool(LiveLab lab, Path file) {
+record SnapshotTool(LiveLab lab, Path file, long bumpedRevisions) {
     private static final Duration TIMEOUT = Duration.ofHours(1);
     private static final int BLOCK = 512;
     private static final int CHECKSUM = 32;
@@ -46,6 +46,12 @@ record SnapshotTool(LiveLab lab, Path file) {
     void restore(List<String> flags) {
         var all = new ArrayList<>(flags);
         all.add("--skip-hash-check=" + !hasChecksum());
+        if (bumpedRevisions > 0) {
+            if (program().endsWith("etcdctl")) {
+                throw failure("--bump-revision needs the etcdutl of etcd 3.5.10 or later");
+            }
+            all.addAll(List.of("--bump-revision=" + bumpedRevisions, "--mark-compacted"));
+        }
         expect(run(program(), "restore", all));
     }
 
@@ -59,21 +65,32 @@ record SnapshotTool(LiveLab lab, Path file) {
     }
 
     private Path program() {
-        var daemon = lab.programs().daemon(lab.lab().engine());
-        return lab.lab().engine() == Engine.ETCD ? toolBeside(daemon) : daemon;
+        return lab.engine()
+                .etcd(lab.lab().nodes().getFirst())
+                .map(it -> toolBeside(it.path()))
+                .orElseGet(() -> lab.programs().daemon(Engine.TURTLED));
     }
 
     /** The first etcdctl on the path may be ours, which makes data dirs for turtled. */
     private static Path toolBeside(Path etcd) {
         return Stream.of("etcdutl", "etcdctl")
                 .map(etcd::resolveSibling)
-                .filter(Files::isExecutable)
+                .filter(it -> Files.isExecutable(it) && !isOurs(it))
                 .findFirst()
                 .orElseThrow(
                         () ->
                                 failure(
                                         "no etcdutl or etcdctl beside %s: apt install etcd-client"
                                                 .formatted(etcd)));
+    }
+
+    /** The package labctl links its tools into /usr/bin where no real ones are. */
+    private static boolean isOurs(Path tool) {
+        try {
+            return tool.toRealPath().resolveSibling("").endsWith("labctl/bin");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private ShellOutput run(Path program, String subcommand, List<String> flags) {

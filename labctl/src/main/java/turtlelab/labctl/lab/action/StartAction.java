@@ -76,7 +76,7 @@ public final class StartAction {
         if (lab.driver() instanceof MachineDriver
                 && !lab.lab().settings().isEmpty()
                 && lab.folder().saved(SETTINGS_APPLIED).isEmpty()) {
-            lab.reconfigure(lab.lab().settings());
+            lab.reconfigure(lab.lab());
             lab.folder().save(SETTINGS_APPLIED, "yes");
         }
     }

@@ -99,6 +99,6 @@ class RestoreActionTest {
     /** The file names the arguments on which the tool fails. */
     private void restore(String failsAt) throws Exception {
         var file = Files.writeString(folder.resolve("backup.db"), failsAt);
-        new RestoreAction(lab, ProgressReporter.silent()).from(file);
+        new RestoreAction(lab, ProgressReporter.silent()).from(file, 0);
     }
 }

@@ -15,7 +15,13 @@ import turtlelab.common.yaml.ConfigKeys;
 
 /** A converter from a value in etcd's YAML file to the text that its flag accepts. */
 final class ConfigValue {
-    private static final Set<String> WITH_COMMAS = Set.of("initial-cluster", "host-whitelist");
+    private static final Set<String> WITH_COMMAS =
+            Set.of(
+                    "initial-cluster",
+                    "host-whitelist",
+                    "peer-cert-allowed-cn",
+                    "peer-cert-allowed-hostname",
+                    "client-cert-allowed-hostname");
 
     /** Templates write large numbers like this: {@code 8.589934592e+09}. */
     private static final Pattern DECIMAL =

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import turtlelab.common.flags.FeatureGate;
 import turtlelab.common.flags.NodeFlag;
 import turtlelab.common.flags.NodeFlags;
 import turtlelab.common.text.GoDuration;
@@ -52,7 +53,43 @@ public final class FlagSettings {
             }
         }
         boolean isReplaced = settings.isGiven(CONFIG_FILE) && !settings.bool("version");
-        return (isReplaced ? settings.replacedByConfigFile(environment) : settings).addWarnings();
+        return (isReplaced ? settings.replacedByConfigFile(environment) : settings)
+                .addWarnings()
+                .resolveAliases();
+    }
+
+    /** Gives a renamed flag the value of its old name, and a gate's flag the gate's. */
+    private FlagSettings resolveAliases() throws ConfigException {
+        for (var old : List.copyOf(given.keySet())) {
+            var name = old.replaceFirst("^experimental-", "");
+            if (NodeFlags.find(name).isPresent()) {
+                setThrough("--" + old, name, text(old));
+            }
+        }
+        try {
+            for (var it : FeatureGate.parse(text("feature-gates")).entrySet()) {
+                setGate(it.getKey(), it.getValue());
+            }
+        } catch (IllegalArgumentException e) {
+            throw ConfigException.verifying("--feature-gates: " + e.getMessage());
+        }
+        return this;
+    }
+
+    private void setGate(FeatureGate gate, boolean on) throws ConfigException {
+        var source = "the feature gate " + gate.name();
+        if (!gate.flag().isEmpty() && flag(gate.flag()).support() == NodeFlag.Support.WORKS) {
+            setThrough(source, gate.flag(), String.valueOf(on));
+        } else if (on != gate.isBeta()) {
+            warnings.add(source + " is known but not supported: it has no effect");
+        }
+    }
+
+    private void setThrough(String alias, String name, String value) throws ConfigException {
+        if (!given.computeIfAbsent(name, _ -> value).equals(value)) {
+            throw ConfigException.verifying(
+                    "%s and --%s conflict: set only one".formatted(alias, name));
+        }
     }
 
     private FlagSettings replacedByConfigFile(Map<String, String> environment)

@@ -24,7 +24,7 @@ public final class NodeUsage {
               turtled snapshot --help
                 Inspect a snapshot, or restore one.
 
-            Flags are etcd 3.4's unless they say otherwise. Instead of a flag, its variable can be
+            Flags are etcd's unless they say otherwise. Instead of a flag, its variable can be
             set in the environment (ETCD_DATA_DIR for --data-dir), or in the file that --env-file
             names. The environment overrides the file, a flag overrides the file, and setting one in
             both the environment and by a flag is an error.

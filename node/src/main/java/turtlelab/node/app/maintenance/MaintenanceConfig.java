@@ -56,7 +56,18 @@ public record MaintenanceConfig(
                 quota == 0 ? DEFAULT_QUOTA : quota,
                 retention(settings),
                 settings.bool("experimental-initial-corrupt-check"),
-                settings.duration("experimental-corrupt-check-time"));
+                checkInterval(settings));
+    }
+
+    /** One periodic comparison serves for both of etcd's checks. */
+    private static Duration checkInterval(FlagSettings settings) {
+        var interval = settings.duration("corrupt-check-time");
+        var other = settings.duration("compact-hash-check-time");
+        boolean isSooner =
+                other.isPositive() && (interval.isZero() || other.compareTo(interval) < 0);
+        return isSooner && settings.bool("experimental-compact-hash-check-enabled")
+                ? other
+                : interval;
     }
 
     /** As in etcd a bare number means hours, or revisions; a duration means a period. */

@@ -1,6 +1,7 @@
 package turtlelab.node.app.security;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +37,7 @@ record TlsFlags(FlagSettings settings, boolean ofPeers) {
                     new TlsFiles(text("client-cert-file"), text("client-key-file"), files.caFile()),
                     bool("client-cert-auth") && !ignoresClientCertAuth(),
                     selfSigned,
+                    Duration.ofDays(365 * settings.number("self-signed-cert-validity")),
                     clientCertPolicy(),
                     CipherSuites.parse(settings.text("cipher-suites")),
                     TlsVersions.parse(
@@ -59,10 +61,7 @@ record TlsFlags(FlagSettings settings, boolean ofPeers) {
                             .formatted(name, host));
         }
         return new ClientCertPolicy(
-                text("crl-file"),
-                name,
-                host,
-                !settings.bool("experimental-peer-skip-client-san-verification"));
+                text("crl-file"), name, host, !settings.bool("peer-skip-client-san-verification"));
     }
 
     private void refuseHttps() throws ConfigException {
@@ -148,7 +147,11 @@ record TlsFlags(FlagSettings settings, boolean ofPeers) {
     }
 
     List<HttpUrl> listening() {
-        return settings.urls("listen-" + side() + "-urls").urls();
+        var flags =
+                ofPeers
+                        ? Stream.of("listen-peer-urls")
+                        : Stream.of("listen-client-urls", "listen-client-http-urls");
+        return flags.flatMap(it -> settings.urls(it).urls().stream()).toList();
     }
 
     private TlsFiles given() {

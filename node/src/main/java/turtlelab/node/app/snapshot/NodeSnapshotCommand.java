@@ -2,10 +2,17 @@ package turtlelab.node.app.snapshot;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.snapshot.ChecksumPolicy;
 import turtlelab.node.snapshot.SnapshotFile;
+import turtlelab.node.snapshot.etcd.EtcdHash;
+import turtlelab.node.state.KvHash;
+import turtlelab.node.state.StateRestorer;
+import turtlelab.node.state.mvcc.KvStore;
+import turtlelab.node.storage.Storage;
 
 /**
  * The commands {@code turtled snapshot status FILE} and {@code turtled snapshot restore FILE
@@ -18,9 +25,10 @@ public final class NodeSnapshotCommand {
     private static final String USAGE =
             """
             Usage: turtled snapshot status FILE
-                   turtled snapshot restore FILE [flags]
+                   turtled snapshot hashkv FILE [REVISION]
+              turtled snapshot restore FILE [flags]
 
-            FILE is a snapshot of turtled or of etcd 3.4 to 3.6, or the member/snap/db of a stopped
+            FILE is a snapshot of turtled or of etcd 3.4 to 3.7, or the member/snap/db of a stopped
             etcd.
 
             status prints what the file holds, as one line of JSON. restore makes the data dir of
@@ -62,6 +70,7 @@ public final class NodeSnapshotCommand {
         try {
             switch (args.getFirst()) {
                 case "status" -> status(file);
+                case "hashkv" -> hash(file, args.size() > 2 ? Long.parseLong(args.get(2)) : 0);
                 case "restore" -> restore(file, args.subList(2, args.size()));
                 default -> {
                     err.print(USAGE);
@@ -89,6 +98,24 @@ public final class NodeSnapshotCommand {
                                     found.entries(),
                                     found.bytes()));
             warn(file.warnings());
+        }
+    }
+
+    /** The file may be larger than the heap, so its keys go into a temporary state file. */
+    private void hash(Path path, long revision) throws IOException {
+        var folder = Files.createTempDirectory("turtled-hashkv");
+        try (var file = SnapshotFile.open(path, ChecksumPolicy.IF_PRESENT);
+                var storage = Storage.open(folder.resolve("state.mv"))) {
+            file.read(new StateRestorer(storage));
+            switch (KvStore.open(storage).view().etcdHash(revision, EtcdHash::update)) {
+                case KvHash.Hashed(var sum, var upTo, var compacted) ->
+                        out.printf(
+                                "{\"hash\":%d,\"hashRevision\":%d,\"compactRevision\":%d}%n",
+                                Integer.toUnsignedLong(sum), upTo, compacted);
+                case KvHash.Refused(var why) -> throw new IOException(EtcdError.of(why).text());
+            }
+        } finally {
+            SnapshotRestorer.remove(folder);
         }
     }
 

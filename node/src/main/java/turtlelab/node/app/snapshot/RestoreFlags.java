@@ -26,15 +26,26 @@ record RestoreFlags(
     private static final String URL = "http://localhost:2380";
     private static final Map<String, String> DEFAULTS =
             Map.of(
-                    "name", "default",
-                    "initial-cluster", "default=" + URL,
-                    "initial-cluster-token", "etcd-cluster",
-                    "initial-advertise-peer-urls", URL,
-                    "data-dir", "",
-                    "wal-dir", "",
-                    "skip-hash-check", "false",
-                    "bump-revision", "0",
-                    "mark-compacted", "false");
+                    "name",
+                    "default",
+                    "initial-cluster",
+                    "default=" + URL,
+                    "initial-cluster-token",
+                    "etcd-cluster",
+                    "initial-advertise-peer-urls",
+                    URL,
+                    "data-dir",
+                    "",
+                    "wal-dir",
+                    "",
+                    "skip-hash-check",
+                    "false",
+                    "initial-memory-map-size",
+                    "0",
+                    "bump-revision",
+                    "0",
+                    "mark-compacted",
+                    "false");
     private static final Set<String> BOOLEAN_FLAGS = Set.of("skip-hash-check", "mark-compacted");
 
     /**

@@ -35,7 +35,7 @@ public final class AdmissionFlowController extends ForwardingFlowController {
     private final Http2Connection connection;
     private final Http2Connection.PropertyKey stateKey;
     private final AdmissionConfig admission;
-    private final CallRejection rejection;
+    private final Http2ConnectionHandler http2;
 
     private AdmissionFlowController(
             Http2ConnectionHandler http2, Channel channel, AdmissionConfig admission) {
@@ -44,12 +44,13 @@ public final class AdmissionFlowController extends ForwardingFlowController {
         this.connection = http2.connection();
         this.stateKey = connection.newKey();
         this.admission = admission;
-        this.rejection = new CallRejection(http2, context);
+        this.http2 = http2;
     }
 
     /** Installs the controller on a connection. Call before the first read. */
     public static void install(Channel channel, AdmissionConfig admission) {
         var http2 = channel.pipeline().get(Http2ConnectionHandler.class);
+        Http2Call.install(http2);
         var controller = new AdmissionFlowController(http2, channel, admission);
         var connection = http2.connection();
         connection.local().flowController(controller);
@@ -176,7 +177,7 @@ public final class AdmissionFlowController extends ForwardingFlowController {
         consumeDeferred(stream, state);
         context.flush();
         if (!state.messages.isComplete()) {
-            Runnable end = () -> expire(stream, state);
+            Runnable end = () -> reject(stream, state);
             state.deadline =
                     context.executor().schedule(end, RECEIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         }
@@ -188,17 +189,9 @@ public final class AdmissionFlowController extends ForwardingFlowController {
         delegate.consumeBytes(stream, owed);
     }
 
-    private void expire(Http2Stream stream, StreamAdmission state) {
-        try {
-            reject(stream, state);
-        } catch (Http2Exception e) {
-            LOG.debug("connection failed while rejecting a stalled request", e);
-        }
-    }
-
-    private void reject(Http2Stream stream, StreamAdmission state) throws Http2Exception {
+    private void reject(Http2Stream stream, StreamAdmission state) {
         end(state);
-        rejection.send(stream, EtcdError.TOO_MANY_REQUESTS);
+        new Http2Call(http2, context, stream.id()).end(EtcdError.TOO_MANY_REQUESTS.status());
     }
 
     /** Releases the previous message's reservation, or cancels its wait. */

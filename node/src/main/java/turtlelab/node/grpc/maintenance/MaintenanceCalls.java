@@ -5,6 +5,9 @@ import turtlelab.api.AlarmRequest;
 import turtlelab.api.AlarmResponse;
 import turtlelab.api.DefragmentRequest;
 import turtlelab.api.DefragmentResponse;
+import turtlelab.api.DowngradeInfo;
+import turtlelab.api.DowngradeRequest;
+import turtlelab.api.DowngradeResponse;
 import turtlelab.api.HashKVRequest;
 import turtlelab.api.HashKVResponse;
 import turtlelab.api.HashRequest;
@@ -14,22 +17,24 @@ import turtlelab.api.MoveLeaderResponse;
 import turtlelab.api.StatusRequest;
 import turtlelab.api.StatusResponse;
 import turtlelab.node.base.MemberId;
+import turtlelab.node.base.ServerInfo;
 import turtlelab.node.consensus.RaftRole;
-import turtlelab.node.grpc.ApiLevel;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.ResponseHeaders;
 import turtlelab.node.grpc.RpcResult;
 import turtlelab.node.replica.Replica;
+import turtlelab.node.snapshot.etcd.EtcdHash;
 import turtlelab.node.state.KvHash;
-import turtlelab.node.state.Rejection;
 
 /** The unary calls of etcd's Maintenance service. */
 public final class MaintenanceCalls {
     private final Replica replica;
+    private final ServerInfo info;
     private final ResponseHeaders headers;
     private final AlarmCalls alarms;
 
-    public MaintenanceCalls(Replica replica) {
+    public MaintenanceCalls(Replica replica, ServerInfo info) {
+        this.info = info;
         this.replica = replica;
         this.headers = new ResponseHeaders(replica);
         this.alarms = new AlarmCalls(replica);
@@ -41,7 +46,10 @@ public final class MaintenanceCalls {
         var response =
                 StatusResponse.newBuilder()
                         .setHeader(headers.at(replica.state().kv().revision(), status.term()))
-                        .setVersion(ApiLevel.SERVER)
+                        .setVersion(info.version())
+                        .setStorageVersion(info.storageVersion())
+                        .setDbSizeQuota(info.quotaBytes())
+                        .setDowngradeInfo(DowngradeInfo.getDefaultInstance())
                         .setDbSize(size.allocated())
                         .setDbSizeInUse(size.inUse())
                         .setLeader(status.leader().value())
@@ -102,11 +110,8 @@ public final class MaintenanceCalls {
 
     public CompletableFuture<RpcResult<HashKVResponse>> hashKv(HashKVRequest request) {
         var revision = request.getRevision();
-        if (revision > 0 && revision <= replica.state().kv().compactedRevision()) {
-            return completed(RpcResult.failed(EtcdError.of(Rejection.COMPACTED)));
-        }
         return replica.maintenance()
-                .kvHash(revision)
+                .etcdHash(revision, EtcdHash::update)
                 .thenApply(
                         hash ->
                                 switch (hash) {
@@ -116,10 +121,15 @@ public final class MaintenanceCalls {
                                 });
     }
 
+    public CompletableFuture<RpcResult<DowngradeResponse>> downgrade(DowngradeRequest request) {
+        return completed(RpcResult.failed(EtcdError.NO_DOWNGRADE));
+    }
+
     private HashKVResponse message(KvHash.Hashed hash) {
         return HashKVResponse.newBuilder()
                 .setHeader(headers.now())
                 .setHash(hash.sum())
+                .setHashRevision(hash.revision())
                 .setCompactRevision(hash.compacted())
                 .build();
     }

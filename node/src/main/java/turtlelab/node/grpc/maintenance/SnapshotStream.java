@@ -11,9 +11,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import turtlelab.api.SnapshotRequest;
 import turtlelab.api.SnapshotResponse;
+import turtlelab.node.base.ServerInfo;
 import turtlelab.node.grpc.EtcdError;
+import turtlelab.node.grpc.stream.PacedStream;
 import turtlelab.node.grpc.stream.ResponseSink;
-import turtlelab.node.grpc.stream.StreamListener;
 import turtlelab.node.grpc.stream.StreamServer;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.snapshot.SnapshotExport;
@@ -25,58 +26,36 @@ import turtlelab.node.storage.StateSnapshotReader;
  * {@code snapshot-stream}, at the client's pace. A client that reads nothing for a minute times
  * out, since the snapshot pins disk space.
  */
-public final class SnapshotStream implements StreamListener<SnapshotRequest> {
+public final class SnapshotStream extends PacedStream<SnapshotRequest, SnapshotResponse> {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotStream.class);
     private static final int TIMEOUT_SECONDS = 60;
     private static final int MAX_STREAMS = 16;
     private static final int PERMIT_WAIT_SECONDS = 5;
 
     private final Replica replica;
+    private final ServerInfo info;
     private final Semaphore permits;
-    private final ResponseSink<SnapshotResponse> sink;
-    private final Semaphore woken = new Semaphore(0);
-    private boolean started;
-    private volatile boolean closed;
 
     private SnapshotStream(
-            Replica replica, Semaphore permits, ResponseSink<SnapshotResponse> sink) {
+            Replica replica,
+            Semaphore permits,
+            ResponseSink<SnapshotResponse> sink,
+            ServerInfo info) {
+        super(sink, "snapshot-stream", SnapshotRequest.getDefaultInstance());
         this.replica = replica;
         this.permits = permits;
-        this.sink = sink;
+        this.info = info;
     }
 
     /** Limits concurrent streams, since each holds some chunks in memory. */
-    public static StreamServer<SnapshotRequest, SnapshotResponse> server(Replica replica) {
+    public static StreamServer<SnapshotRequest, SnapshotResponse> server(
+            Replica replica, ServerInfo info) {
         var permits = new Semaphore(MAX_STREAMS, true);
-        return (sink, _) -> new SnapshotStream(replica, permits, sink);
+        return (sink, _) -> new SnapshotStream(replica, permits, sink, info);
     }
 
     @Override
-    public void request(SnapshotRequest request) {
-        started = true;
-        var _ = Thread.ofVirtual().name("snapshot-stream").start(this::runWithPermit);
-    }
-
-    /** The gateway treats a missing body as an empty request. */
-    @Override
-    public void halfClosed() {
-        if (!started) {
-            request(SnapshotRequest.getDefaultInstance());
-        }
-    }
-
-    @Override
-    public void ready() {
-        woken.release();
-    }
-
-    @Override
-    public void closed() {
-        closed = true;
-        woken.release();
-    }
-
-    private void runWithPermit() {
+    protected void serve(SnapshotRequest request) {
         if (!Uninterruptibles.tryAcquireUninterruptibly(
                 permits, PERMIT_WAIT_SECONDS, TimeUnit.SECONDS)) {
             sink.fail(EtcdError.TOO_MANY_REQUESTS);
@@ -110,27 +89,12 @@ public final class SnapshotStream implements StreamListener<SnapshotRequest> {
     }
 
     private void send(ByteBuffer chunk, long remaining) throws ClosedChannelException {
-        try {
-            if (!awaitReady()) {
-                throw new ClosedChannelException();
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new ClosedChannelException();
-        }
         var blob = UnsafeByteOperations.unsafeWrap(chunk);
-        sink.send(SnapshotResponse.newBuilder().setRemainingBytes(remaining).setBlob(blob).build());
-    }
-
-    /** Returns false if the call has ended or timed out. */
-    private boolean awaitReady() throws InterruptedException {
-        while (!closed && !sink.isReady()) {
-            if (!woken.tryAcquire(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                sink.fail(EtcdError.TIMED_OUT);
-                return false;
-            }
-            woken.drainPermits();
-        }
-        return !closed;
+        send(
+                SnapshotResponse.newBuilder()
+                        .setRemainingBytes(remaining)
+                        .setBlob(blob)
+                        .setVersion(info.storageVersion())
+                        .build());
     }
 }

@@ -34,4 +34,9 @@ public final class GrpcTraffic extends ServerStreamTracer.Factory {
     public long sentBytes() {
         return sent.sum();
     }
+
+    /** Counts bytes that bypass the tracer. */
+    void countSent(long bytes) {
+        sent.add(bytes);
+    }
 }

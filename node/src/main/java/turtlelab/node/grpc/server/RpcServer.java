@@ -118,7 +118,7 @@ public final class RpcServer implements AutoCloseable {
         var streams = new OpenStreams(Math.toIntExact(HeapLimit.part(1, MAX_HEAP) / STREAM_BYTES));
         var traffic = new GrpcTraffic();
         builder.addStreamTracerFactory(traffic);
-        services(api, replica, streams).forEach(builder::addService);
+        services(api, replica, streams, traffic).forEach(builder::addService);
         var server = builder.build().start();
         return new RpcServer(handoff, loops, server, streams, traffic, admission.budget());
     }
@@ -145,18 +145,22 @@ public final class RpcServer implements AutoCloseable {
     }
 
     private static List<ServerServiceDefinition> services(
-            V3Api api, Replica replica, OpenStreams streams) {
+            V3Api api, Replica replica, OpenStreams streams, GrpcTraffic traffic) {
         var services = new LinkedHashMap<String, ServerServiceDefinition.Builder>();
         Function<String, ServerServiceDefinition.Builder> of =
                 name -> services.computeIfAbsent(name, ServerServiceDefinition::builder);
-        api.unary().forEach(call -> add(of.apply(call.service()), call, replica));
+        api.unary().forEach(call -> add(of.apply(call.service()), call, replica, traffic));
         api.streaming().forEach(call -> add(of.apply(call.service()), call, streams));
         return services.values().stream().map(ServerServiceDefinition.Builder::build).toList();
     }
 
     private static <Q extends Message, A extends Message> void add(
-            ServerServiceDefinition.Builder service, Rpc<Q, A> call, Replica replica) {
-        service.addMethod(IncomingMessage.of(call.method()), new UnaryHandler<>(call, replica));
+            ServerServiceDefinition.Builder service,
+            Rpc<Q, A> call,
+            Replica replica,
+            GrpcTraffic traffic) {
+        service.addMethod(
+                IncomingMessage.of(call.method()), new UnaryHandler<>(call, replica, traffic));
     }
 
     private static <Q extends Message, A> void add(

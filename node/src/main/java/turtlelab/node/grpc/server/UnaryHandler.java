@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.Rpc;
 import turtlelab.node.grpc.RpcResult;
+import turtlelab.node.grpc.admission.Http2Call;
 import turtlelab.node.grpc.stream.RequireLeaderFilter;
 import turtlelab.node.replica.Replica;
 
@@ -20,8 +21,10 @@ final class UnaryHandler<Q extends Message, A extends Message>
         implements ServerCallHandler<IncomingMessage<Q>, A> {
     private final Rpc<Q, A> rpc;
     private final Replica replica;
+    private final GrpcTraffic traffic;
 
-    UnaryHandler(Rpc<Q, A> rpc, Replica replica) {
+    UnaryHandler(Rpc<Q, A> rpc, Replica replica, GrpcTraffic traffic) {
+        this.traffic = traffic;
         this.rpc = rpc;
         this.replica = replica;
     }
@@ -57,6 +60,7 @@ final class UnaryHandler<Q extends Message, A extends Message>
         private final Metadata headers;
         private @Nullable Q request;
         private boolean closed;
+        private final Http2Call stream = Http2Call.starting();
         private final ReservationHolder reservation = new ReservationHolder();
 
         CallListener(ServerCall<IncomingMessage<Q>, A> call, Metadata headers) {
@@ -87,7 +91,12 @@ final class UnaryHandler<Q extends Message, A extends Message>
         }
 
         private void send(RpcResult<A> rpcResult) {
-            if (rpcResult instanceof RpcResult.Ok<A>(_, var held)) {
+            if (rpcResult instanceof RpcResult.Ok<A>(var message, var held)) {
+                var parts = held.parts();
+                if (parts.isPresent()) {
+                    new LargeRangeSender(stream, traffic).start(message, parts.get(), held);
+                    return;
+                }
                 reservation.hold(held);
             }
             respond(call, rpcResult);

@@ -19,9 +19,12 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import turtlelab.api.RangeResponse;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.MemoryReservation;
+import turtlelab.node.grpc.RangeParts;
 import turtlelab.node.grpc.RequestLimits;
+import turtlelab.node.grpc.ResponseLimitLog;
 import turtlelab.node.grpc.Rpc;
 import turtlelab.node.grpc.RpcResult;
 import turtlelab.node.grpc.V3Api;
@@ -146,10 +149,17 @@ public final class JsonGateway {
         switch (rpcResult) {
             case RpcResult.Ok<A>(var message, var reservation) -> {
                 try (reservation) {
-                    if (tryReserveForText(message, reservation)) {
-                        responses.write(JsonResponse.of(message));
+                    var parts = reservation.parts();
+                    if (tryReserveForText(message, reservation)
+                            && reservation.tryReserve(
+                                    3 * parts.map(RangeParts::serializedSize).orElse(0L))) {
+                        var whole = message.toBuilder();
+                        parts.ifPresent(it -> it.forEach(whole::mergeFrom));
+                        responses.write(JsonResponse.of(whole.build()));
                     } else {
-                        var full = EtcdError.ANSWER_TOO_LARGE;
+                        var full =
+                                ResponseLimitLog.note(
+                                        "a JSON response", EtcdError.ANSWER_TOO_LARGE);
                         fail(responses, full.code(), full.text());
                     }
                 }
@@ -228,14 +238,18 @@ public final class JsonGateway {
     private static void writeResponse(
             Context request, Message message, MemoryReservation reservation) throws IOException {
         if (!tryReserveForText(message, reservation)) {
-            var full = EtcdError.ANSWER_TOO_LARGE;
+            var full = ResponseLimitLog.note("a JSON response", EtcdError.ANSWER_TOO_LARGE);
             fail(request, full.code(), full.text());
             return;
         }
         var text = JsonResponse.of(message).getBytes(StandardCharsets.UTF_8);
         request.header("Grpc-Metadata-Content-Type", "application/grpc")
                 .contentType("application/json");
-        if (text.length <= MAX_BUFFERED) {
+        var parts = reservation.parts();
+        if (parts.isPresent()) {
+            JsonResponse.write(
+                    (RangeResponse) message, parts.get(), request.res().getOutputStream());
+        } else if (text.length <= MAX_BUFFERED) {
             request.result(text);
         } else {
             request.res().setContentLength(text.length);

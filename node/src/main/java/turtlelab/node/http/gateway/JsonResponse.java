@@ -1,12 +1,19 @@
 package turtlelab.node.http.gateway;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import io.grpc.Status;
+import java.io.IOException;
+import java.io.OutputStream;
 import org.eclipse.jetty.http.HttpStatus;
+import turtlelab.api.KeyValue;
+import turtlelab.api.RangeResponse;
 import turtlelab.node.grpc.EtcdError;
+import turtlelab.node.grpc.RangeParts;
 
 /** A serializer of gateway responses in etcd's format. */
 final class JsonResponse {
@@ -23,6 +30,23 @@ final class JsonResponse {
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("cannot serialize a message of unknown type", e);
         }
+    }
+
+    /** Writes the response of a large range, one key at a time. */
+    static void write(RangeResponse summary, RangeParts parts, OutputStream out)
+            throws IOException {
+        var around =
+                of(summary.toBuilder().addKvs(KeyValue.getDefaultInstance()).build())
+                        .split("\\{}", 2);
+        out.write(around[0].getBytes(UTF_8));
+        var separator = "";
+        for (var part : parts) {
+            for (var kv : part.getKvsList()) {
+                out.write((separator + of(kv)).getBytes(UTF_8));
+                separator = ",";
+            }
+        }
+        out.write(around[1].getBytes(UTF_8));
     }
 
     /** One response of a stream. */

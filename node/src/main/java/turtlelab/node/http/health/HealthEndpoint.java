@@ -44,7 +44,11 @@ public final class HealthEndpoint {
 
     /** Handles {@code GET /health}. */
     public void serve(Context request) {
-        var reason = reason(request.queryParams("exclude")).join();
+        var reason =
+                reason(
+                                request.queryParams("exclude"),
+                                "true".equals(request.queryParam("serializable")))
+                        .join();
         if (reason.isEmpty()) {
             successes.increment();
             request.contentType(GoHttpErrors.TYPE).result("{\"health\":\"true\"}");
@@ -68,7 +72,7 @@ public final class HealthEndpoint {
     }
 
     /** Why this member is unhealthy; empty if it is healthy. Completes within the timeout. */
-    CompletableFuture<String> reason(List<String> excluded) {
+    CompletableFuture<String> reason(List<String> excluded, boolean serializable) {
         var gate = replica.maintenance().corruptionGate();
         if (gate.isCorrupt() && !excluded.contains(Alarm.CORRUPT.name())) {
             return CompletableFuture.completedFuture(CORRUPT_REASON);
@@ -77,6 +81,9 @@ public final class HealthEndpoint {
             if (!excluded.contains(raised.alarm().name())) {
                 return CompletableFuture.completedFuture("ALARM " + raised.alarm());
             }
+        }
+        if (serializable) {
+            return CompletableFuture.completedFuture("");
         }
         if (!replica.status().hasLeader()) {
             return CompletableFuture.completedFuture("RAFT NO LEADER");

@@ -1,7 +1,7 @@
 package turtlelab.node.http.metrics;
 
+import turtlelab.node.base.ServerInfo;
 import turtlelab.node.consensus.RaftRole;
-import turtlelab.node.grpc.ApiLevel;
 import turtlelab.node.lease.Lessor;
 import turtlelab.node.replica.Replica;
 
@@ -16,9 +16,9 @@ public final class MemberMetrics {
     }
 
     /** Registers the role, identity and log metrics. */
-    public void register() {
+    public void register(ServerInfo info) {
         role();
-        identity();
+        identity(info);
         metrics.gauge(
                 "etcd_server_proposals_committed_total",
                 "The total number of consensus proposals committed.",
@@ -44,7 +44,7 @@ public final class MemberMetrics {
                 () -> replica.status().role() == RaftRole.LEARNER ? 1 : 0);
     }
 
-    private void identity() {
+    private void identity(ServerInfo info) {
         metrics.info(
                 "etcd_server_id",
                 "Server or member ID in hexadecimal format. 1 for 'server_id' label with current"
@@ -55,13 +55,13 @@ public final class MemberMetrics {
                 "etcd_server_version",
                 "Which version is running. 1 for 'server_version' label with current version.",
                 "server_version",
-                () -> ApiLevel.SERVER);
+                info::version);
         metrics.info(
                 "etcd_cluster_version",
                 "Which version is running. 1 for 'cluster_version' label with current cluster"
                         + " version",
                 "cluster_version",
-                () -> majorAndMinor(replica.state().clusterVersion()));
+                () -> majorAndMinor(info.clusterVersion(replica.state().clusterVersion())));
     }
 
     private static String majorAndMinor(String version) {

@@ -3,6 +3,8 @@ package turtlelab.node.http.metrics;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
+import io.prometheus.metrics.core.metrics.Histogram;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToLongFunction;
@@ -67,6 +69,25 @@ public final class RpcMetrics {
                 "grpc_service",
                 "grpc_method",
                 "grpc_code");
+    }
+
+    /** Starts measuring the latency of unary calls. */
+    public void registerLatencies(PrometheusRegistry registry) {
+        var latencies =
+                Histogram.builder()
+                        .name("grpc_server_handling_seconds")
+                        .help("Latency of unary RPCs.")
+                        .labelNames(LABELS)
+                        .classicOnly()
+                        .register(registry);
+        calls.stream()
+                .filter(it -> it.method.getType() == MethodDescriptor.MethodType.UNARY)
+                .forEach(
+                        it ->
+                                it.counter.timeWith(
+                                        () ->
+                                                latencies.labelValues(it.labels()).startTimer()
+                                                        ::close));
     }
 
     private void perMethod(String name, String help, ToLongFunction<CallCounter> count) {

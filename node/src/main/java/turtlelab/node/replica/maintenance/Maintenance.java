@@ -2,8 +2,11 @@ package turtlelab.node.replica.maintenance;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.zip.Checksum;
 import turtlelab.node.state.KvHash;
 import turtlelab.node.state.corruption.StateHashes;
+import turtlelab.node.state.mvcc.KvTables;
 import turtlelab.node.storage.StateSnapshotReader;
 
 /**
@@ -14,6 +17,10 @@ import turtlelab.node.storage.StateSnapshotReader;
 public interface Maintenance {
     /** A checksum of the v3 key space up to a revision; 0 for the newest. */
     CompletableFuture<KvHash> kvHash(long revision);
+
+    /** The hash that clients see. Members compare {@link #kvHash}, as earlier releases do. */
+    CompletableFuture<KvHash> etcdHash(
+            long revision, BiConsumer<Checksum, KvTables.Version> encoder);
 
     /** A checksum of all replicated state, at an unspecified moment. */
     CompletableFuture<Integer> hash();

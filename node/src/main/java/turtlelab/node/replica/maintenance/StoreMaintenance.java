@@ -4,7 +4,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.zip.Checksum;
 import turtlelab.node.base.DurationHistogram;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.base.concurrent.SerialWorker;
@@ -13,6 +15,7 @@ import turtlelab.node.state.Command;
 import turtlelab.node.state.KvHash;
 import turtlelab.node.state.corruption.HashCheckpoint;
 import turtlelab.node.state.corruption.StateHashes;
+import turtlelab.node.state.mvcc.KvTables;
 import turtlelab.node.storage.StateSnapshotReader;
 
 /**
@@ -58,6 +61,13 @@ public final class StoreMaintenance implements Maintenance, AutoCloseable {
                 waiting.complete(null);
             }
         }
+    }
+
+    @Override
+    public CompletableFuture<KvHash> etcdHash(
+            long revision, BiConsumer<Checksum, KvTables.Version> encoder) {
+        return inBackground(
+                metrics.kvHashes(), () -> replica.state().kv().etcdHash(revision, encoder));
     }
 
     @Override

@@ -14,7 +14,7 @@ import turtlelab.node.state.mvcc.KvTables;
 import turtlelab.node.state.mvcc.index.PackedRevision;
 import turtlelab.node.storage.StateSnapshotSink;
 
-/** A converter from the buckets of etcd 3.4 to 3.6 to state tables. It validates each entry. */
+/** A converter from the buckets of etcd 3.4 to 3.7 to state tables. It validates each entry. */
 public final class EtcdImport implements BoltSink {
     private static final int MAX_WARNINGS = 10;
 
@@ -94,9 +94,9 @@ public final class EtcdImport implements BoltSink {
         } else if (key.equals(EtcdBucket.APPLIED) && value.length() == Long.BYTES) {
             appliedIndex = value.asByteBuffer().getLong();
         } else if (key.equals(EtcdBucket.STORAGE_VERSION)
-                && !value.utf8().matches("3\\.[0-6]\\..*")) {
+                && !value.utf8().matches("3\\.[0-7]\\..*")) {
             throw new IOException(
-                    ("it has the format of etcd %s, and turtled reads 3.4 to 3.6: downgrade that"
+                    ("it has the format of etcd %s, and turtled reads 3.4 to 3.7: downgrade that"
                                     + " etcd, or copy its keys with `etcdctl make-mirror`")
                             .formatted(value.utf8()));
         }

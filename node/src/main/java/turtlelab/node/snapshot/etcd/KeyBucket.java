@@ -48,7 +48,7 @@ final class KeyBucket {
         }
     }
 
-    private static ProtoValue message(Version version) {
+    static ProtoValue message(Version version) {
         var it = version.keyValue();
         var stored = turtlelab.api.KeyValue.newBuilder().setKey(field(it.key()));
         if (!PackedRevision.isDeletion(version.packed())) {

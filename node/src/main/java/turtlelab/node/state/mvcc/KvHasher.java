@@ -1,10 +1,15 @@
 package turtlelab.node.state.mvcc;
 
 import java.nio.ByteBuffer;
+import java.util.function.BiConsumer;
 import java.util.zip.CRC32C;
+import java.util.zip.Checksum;
+import turtlelab.node.base.Bytes;
 import turtlelab.node.state.KvHash;
 import turtlelab.node.state.corruption.RevisionSpan;
+import turtlelab.node.state.mvcc.index.KeyHistory;
 import turtlelab.node.state.mvcc.index.KeyIndex;
+import turtlelab.node.state.mvcc.index.PackedRevision;
 
 /**
  * A hasher of the store up to a revision. It covers every version that compaction keeps, with its
@@ -30,6 +35,48 @@ final class KvHasher {
         }
         var revision = requested > 0 ? requested : window.revision();
         return new KvHash.Hashed(upTo(revision, window.compacted()), revision, window.compacted());
+    }
+
+    /**
+     * etcd's hash. Of the versions up to the compacted revision, it covers only those that are
+     * still current at the requested one, unless no key exists there.
+     */
+    KvHash etcdHash(
+            long requested,
+            KvReader.Window window,
+            BiConsumer<Checksum, KvTables.Version> encoder) {
+        var rejection = window.rejection(requested);
+        if (rejection.isPresent()) {
+            return new KvHash.Refused(rejection.get());
+        }
+        long revision = requested > 0 ? requested : window.revision();
+        long currentAt = hasKeys(revision) ? revision : window.compacted();
+        var sum = new CRC32C();
+        sum.update(SEED);
+        for (var cursor = revisionTable.cursor(); cursor.next() && cursor.main() <= revision; ) {
+            long packed = cursor.packed();
+            if (cursor.main() > window.compacted()
+                    || (!PackedRevision.isDeletion(packed) && isKept(cursor, currentAt))) {
+                encoder.accept(
+                        sum,
+                        new KvTables.Version(
+                                packed,
+                                RevisionTable.decode(
+                                        packed, cursor.stored().asByteBuffer(), true)));
+            }
+        }
+        return new KvHash.Hashed((int) sum.getValue(), revision, window.compacted());
+    }
+
+    private boolean hasKeys(long revision) {
+        var zero = Bytes.wrap(new byte[1]);
+        for (var cursor = index.in(new KeyRange(zero, zero)); cursor.next(); ) {
+            long packed = cursor.history().at(revision);
+            if (packed != KeyHistory.NONE && !PackedRevision.isDeletion(packed)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Reads every stored version. The caller must check for a concurrent compaction. */

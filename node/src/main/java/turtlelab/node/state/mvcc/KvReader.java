@@ -1,6 +1,7 @@
 package turtlelab.node.state.mvcc;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import turtlelab.node.state.ResponseBudget;
 import turtlelab.node.state.mvcc.index.KeyHistory;
 import turtlelab.node.state.mvcc.index.KeyIndex;
 import turtlelab.node.state.mvcc.index.PackedRevision;
+import turtlelab.node.storage.StoragePin;
 
 /**
  * A reader for one request's ranges and transaction compares. It limits the total size of the
@@ -103,37 +105,61 @@ final class KvReader {
      * @throws TooLargeException if it does not fit into the response
      */
     KvResult.Ranged range(Operation.Range requested, Window window) {
-        var options = requested.options();
-        var revision = options.revision() > 0 ? options.revision() : window.revision;
-        if (options.countOnly()) {
-            var count = new Matches(0);
-            walk(requested.range(), revision, count);
-            return new KvResult.Ranged(List.of(), count.total, false, window.revision);
-        }
-        if (RangeSelector.isNeededFor(options)) {
-            return select(requested.range(), revision, options, window);
-        }
-        var limit = options.limit() <= 0 ? Long.MAX_VALUE : options.limit();
-        var matches = new Matches(Math.min(limit, bytesLeft / OVERHEAD + 1));
-        walk(requested.range(), revision, matches);
-        var found = load(matches.positions, options);
-        return new KvResult.Ranged(
-                found, matches.total, matches.total > found.size(), window.revision);
+        var selection = select(requested, window, bytesLeft / OVERHEAD + 1);
+        return selection.result(load(selection.positions, requested.options()));
     }
 
-    private KvResult.Ranged select(
-            KeyRange range, long revision, RangeOptions options, Window window) {
-        var rangeSelector = new RangeSelector(options, this::load, bytesLeft);
-        walk(range, revision, rangeSelector);
-        if (!rangeSelector.mayFit()) {
+    /** Selects a range's versions without loading them. Only their revisions take memory. */
+    RangeScan scan(Operation.Range range, Window window, StoragePin pin) {
+        var options = range.options();
+        var rejection = window.rejection(options.revision());
+        if (rejection.isPresent()) {
+            return new RangeScan.Refused(rejection.get());
+        }
+        var versions = revisionTable.frozen(!options.keysOnly());
+        try {
+            var selection = select(range, window, Long.MAX_VALUE);
+            var positions = selection.positions;
+            return budget.tryReserve((long) Long.BYTES * positions.length)
+                    ? new RangeScan.Open(
+                            selection.result(List.of()),
+                            positions.length,
+                            i -> versions.apply(positions[i]),
+                            pin)
+                    : new RangeScan.Refused(Rejection.ANSWERS_CROWDED);
+        } catch (TooLargeException _) {
+            return new RangeScan.Refused(Rejection.ANSWER_TOO_LARGE);
+        }
+    }
+
+    /** The packed revisions of a range's results, in their order. */
+    @SuppressWarnings("ArrayRecordComponent") // may have millions of elements
+    private record Selection(long[] positions, long total, boolean more, Window window) {
+        KvResult.Ranged result(List<KeyValue> found) {
+            return new KvResult.Ranged(found, total, more, window.revision);
+        }
+    }
+
+    private Selection select(Operation.Range range, Window window, long maxKeys) {
+        var options = range.options();
+        var revision = options.revision() > 0 ? options.revision() : window.revision;
+        if (options.countOnly() || !RangeSelector.isNeededFor(options)) {
+            var limit = options.limit() <= 0 ? maxKeys : Math.min(options.limit(), maxKeys);
+            var matches = new Matches(options.countOnly() ? 0 : limit);
+            walk(range.range(), revision, matches);
+            return new Selection(
+                    matches.positions(),
+                    matches.total,
+                    !options.countOnly() && matches.total > limit,
+                    window);
+        }
+        var selector = new RangeSelector(options, this::load, bytesLeft);
+        walk(range.range(), revision, selector);
+        if (!selector.mayFit()) {
             bytesLeft = -1;
             throw new TooLargeException();
         }
-        return new KvResult.Ranged(
-                load(rangeSelector.positions(), options),
-                rangeSelector.total(),
-                rangeSelector.hasMore(),
-                window.revision);
+        return new Selection(selector.positions(), selector.total(), selector.hasMore(), window);
     }
 
     KeyIndex index() {
@@ -163,12 +189,12 @@ final class KvReader {
         counter.range();
         var matches = new Matches(Long.MAX_VALUE);
         walk(compare.range(), window.revision, matches);
-        if (matches.positions.isEmpty()) {
+        if (matches.total == 0) {
             return !(compare.operand() instanceof Compare.Operand.Value)
                     && holds(compare, Missing.KEY);
         }
         var withValue = compare.operand() instanceof Compare.Operand.Value;
-        return matches.positions.stream()
+        return Arrays.stream(matches.positions())
                 .allMatch(position -> holds(compare, load(position, withValue)));
     }
 
@@ -225,8 +251,8 @@ final class KvReader {
         return version;
     }
 
-    private List<KeyValue> load(List<Long> positions, RangeOptions options) {
-        var found = new ArrayList<KeyValue>(positions.size());
+    private List<KeyValue> load(long[] positions, RangeOptions options) {
+        var found = new ArrayList<KeyValue>(positions.length);
         for (var position : positions) {
             var version = load(position, !options.keysOnly());
             if (!tryReserve(version)) {
@@ -240,7 +266,8 @@ final class KvReader {
     /** The result of a scan: the number of live keys, and the positions of the first ones. */
     private static final class Matches implements KeyVisitor {
         private final long limit;
-        private final List<Long> positions = new ArrayList<>();
+        private long[] positions = new long[1];
+        private int size;
         private long total;
 
         Matches(long limit) {
@@ -250,8 +277,15 @@ final class KvReader {
         @Override
         public void visit(KeyHistory history, long position) {
             if (total++ < limit) {
-                positions.add(position);
+                if (size == positions.length) {
+                    positions = Arrays.copyOf(positions, size + size / 2 + 8);
+                }
+                positions[size++] = position;
             }
+        }
+
+        long[] positions() {
+            return size == positions.length ? positions : Arrays.copyOf(positions, size);
         }
     }
 

@@ -7,8 +7,10 @@ import static turtlelab.node.state.mvcc.KvTables.REVISIONS;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.zip.Checksum;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.state.KvCounters;
@@ -309,6 +311,22 @@ public final class KvStore {
         @Override
         public KvHash hash(long revision) {
             return read(window -> hasher.hash(revision, window));
+        }
+
+        @Override
+        public KvHash etcdHash(long revision, BiConsumer<Checksum, KvTables.Version> encoder) {
+            return read(window -> hasher.etcdHash(revision, window, encoder));
+        }
+
+        @Override
+        public RangeScan scan(Operation.Range range, ResponseBudget budget) {
+            return RangeScan.pinned(
+                    storage.pin(),
+                    pin ->
+                            read(
+                                    window ->
+                                            new KvReader(sources, limits.maxResponseBytes, budget)
+                                                    .scan(range, window, pin)));
         }
 
         @Override

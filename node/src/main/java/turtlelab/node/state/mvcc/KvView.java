@@ -1,7 +1,9 @@
 package turtlelab.node.state.mvcc;
 
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.zip.Checksum;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.state.KvCounters;
@@ -29,6 +31,12 @@ public interface KvView {
 
     /** A checksum up to a revision, 0 for the newest. Slow: reads every version. */
     KvHash hash(long revision);
+
+    /** The checksum that etcd's HashKV gives, with each version added in etcd's encoding. */
+    KvHash etcdHash(long revision, BiConsumer<Checksum, KvTables.Version> encoder);
+
+    /** Opens a range of any size, to be read key by key. */
+    RangeScan scan(Operation.Range range, ResponseBudget budget);
 
     /** A checksum of a part of history, up to a published revision. */
     RevisionSpan.Hash sum(RevisionSpan span, long upTo);

@@ -35,6 +35,10 @@ public record RangeOptions(
                 revision, 0, SortOrder.NONE, SortTarget.KEY, false, false, 0, 0, 0, 0);
     }
 
+    public boolean isSortedOrFiltered() {
+        return RangeSelector.isNeededFor(this);
+    }
+
     /** The order asked for; {@code NONE} is ascending unless the target is the key. */
     public enum SortOrder {
         NONE,

@@ -2,7 +2,6 @@ package turtlelab.node.state.mvcc;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.List;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
@@ -96,10 +95,10 @@ final class RangeSelector implements KvReader.KeyVisitor {
     }
 
     /** The packed revisions of the results, in result order. */
-    List<Long> positions() {
+    long[] positions() {
         var sorted = new ArrayList<>(kept);
         sorted.sort(order);
-        return sorted.stream().map(Candidate::position).toList();
+        return sorted.stream().mapToLong(Candidate::position).toArray();
     }
 
     private void consider(long position, KeyHistory.Generation generation) {

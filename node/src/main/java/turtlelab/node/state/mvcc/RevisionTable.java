@@ -2,6 +2,7 @@ package turtlelab.node.state.mvcc;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
@@ -100,6 +101,12 @@ final class RevisionTable {
     @Nullable KeyValue load(long packed, boolean withValue) {
         var stored = table.get(tableKey(packed));
         return stored == null ? null : decode(packed, stored.asByteBuffer(), withValue);
+    }
+
+    /** A loader of the versions that exist now, unaffected by later compactions. */
+    LongFunction<KeyValue> frozen(boolean withValues) {
+        var content = table.frozen();
+        return packed -> decode(packed, content.apply(tableKey(packed)).asByteBuffer(), withValues);
     }
 
     /** Visits every version in order, without values. */

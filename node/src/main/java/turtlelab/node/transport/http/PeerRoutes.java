@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import turtlelab.node.base.MemberId;
+import turtlelab.node.base.ServerInfo;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.lease.Lessor;
 import turtlelab.node.member.MemberService;
@@ -20,7 +21,6 @@ public final class PeerRoutes {
     public static final String CLUSTER_ID = "X-Etcd-Cluster-Id";
     public static final String KEEPALIVES = "/leases";
 
-    private static final String SERVER = "3.4.23";
     private static final List<HandlerType> WRITE_METHODS =
             List.of(HandlerType.POST, HandlerType.PUT, HandlerType.PATCH, HandlerType.DELETE);
 
@@ -28,8 +28,15 @@ public final class PeerRoutes {
     private final MemberService members;
     private final Lessor lessor;
     private final TimeSource time;
+    private final ServerInfo info;
 
-    public PeerRoutes(Replica replica, MemberService members, Lessor lessor, TimeSource time) {
+    public PeerRoutes(
+            Replica replica,
+            MemberService members,
+            Lessor lessor,
+            TimeSource time,
+            ServerInfo info) {
+        this.info = info;
         this.replica = replica;
         this.members = members;
         this.lessor = lessor;
@@ -48,6 +55,7 @@ public final class PeerRoutes {
         routes.post(KEEPALIVES, it -> respond(it, keepAlive(it.body())));
         routes.post("/leases/internal", it -> respond(it, timeToLive(it.body())));
         routes.get("/version", this::version);
+        routes.get("/downgrade/enabled", it -> it.result("false"));
         routes.get("/health", this::health);
         routes.get("/raft/probing", this::probing);
         for (var path : List.of("/members", "/version", "/health")) {
@@ -107,7 +115,9 @@ public final class PeerRoutes {
         request.contentType("application/json")
                 .result(
                         "{\"etcdserver\":\"%s\",\"etcdcluster\":\"%s\"}"
-                                .formatted(SERVER, replica.state().clusterVersion()));
+                                .formatted(
+                                        info.version(),
+                                        info.clusterVersion(replica.state().clusterVersion())));
     }
 
     private void health(Context request) {

@@ -45,7 +45,6 @@ class RpcAuthorizationTest {
                             MaintenanceGrpc.getServiceDescriptor(),
                             AuthGrpc.getServiceDescriptor())
                     .flatMap(it -> it.getMethods().stream())
-                    .filter(it -> !it.getBareMethodName().matches("RangeStream|Downgrade"))
                     .collect(Collectors.toMap(MethodDescriptor::getBareMethodName, it -> it));
 
     private static final Map<String, AuthTestClient> CLIENTS = new LinkedHashMap<>();

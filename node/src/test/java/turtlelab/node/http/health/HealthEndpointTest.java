@@ -48,6 +48,6 @@ class HealthEndpointTest {
     }
 
     private static String check(HealthEndpoint health) throws Exception {
-        return health.reason(List.of()).get(WAIT_SECONDS, TimeUnit.SECONDS);
+        return health.reason(List.of(), false).get(WAIT_SECONDS, TimeUnit.SECONDS);
     }
 }

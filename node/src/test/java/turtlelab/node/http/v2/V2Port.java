@@ -35,7 +35,7 @@ final class V2Port<R extends Replica> implements AutoCloseable {
                                 CompletableFuture.completedFuture(
                                         new PromotionForwarder.Reply(false, Optional.empty())),
                         TimeSource.SYSTEM);
-        var members = new ReplicatedMembers(replica, dependencies, true);
+        var members = new ReplicatedMembers(replica, dependencies, true, 1);
         watchHub =
                 WatchHub.start(
                         replica, TimeSource.SYSTEM, Duration.ofMinutes(10), new ThrowingHandler());

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
+import turtlelab.node.base.ServerInfo;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.consensus.StateMachine.RoleChange;
@@ -36,7 +37,12 @@ class HttpLeaseForwarderTest {
             Javalin.create(
                     config -> {
                         config.startup.showJavalinBanner = false;
-                        new PeerRoutes(replica, new FakeMembers(replica), lessor, TimeSource.SYSTEM)
+                        new PeerRoutes(
+                                        replica,
+                                        new FakeMembers(replica),
+                                        lessor,
+                                        TimeSource.SYSTEM,
+                                        ServerInfo.DEFAULT)
                                 .addTo(config);
                     });
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.base.HttpUrl;
 import turtlelab.node.base.MemberId;
+import turtlelab.node.base.ServerInfo;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.lease.StandaloneLessor;
 import turtlelab.node.member.MemberService;
@@ -36,7 +37,8 @@ final class PeerHttpClientTest {
                     replica,
                     new ReplicatedMembers.Dependencies(
                             _ -> Optional.of(Duration.ofMinutes(1)), calls, TimeSource.SYSTEM),
-                    true);
+                    true,
+                    1);
     private final Javalin server =
             Javalin.create(
                     config -> {
@@ -46,7 +48,8 @@ final class PeerHttpClientTest {
                                         replica,
                                         members,
                                         StandaloneLessor.of(replica),
-                                        TimeSource.SYSTEM)
+                                        TimeSource.SYSTEM,
+                                        ServerInfo.DEFAULT)
                                 .addTo(config);
                     });
 

@@ -41,6 +41,6 @@ record AuthCommandContext(GrpcCluster cluster, ParsedFlags flags, Display displa
 
     void change(Function<AuthGrpc.AuthBlockingStub, Message> call, String done)
             throws GrpcCallException {
-        display.accounts(write(call), List.of(done));
+        display.message(write(call), List.of(done));
     }
 }

@@ -42,7 +42,7 @@ record V3RoleCommands(AuthCommandContext context) {
         lines.addAll(allBut(Permission.Type.WRITE, role));
         lines.add("KV Write:");
         lines.addAll(allBut(Permission.Type.READ, role));
-        context.display().accounts(role, lines);
+        context.display().message(role, lines);
     }
 
     private static List<String> allBut(Permission.Type other, AuthRoleGetResponse role) {
@@ -71,7 +71,7 @@ record V3RoleCommands(AuthCommandContext context) {
     void list() throws GrpcCallException {
         context.args(0, 0, "role list command requires no arguments");
         var all = context.read(it -> it.roleList(AuthRoleListRequest.getDefaultInstance()));
-        context.display().accounts(all, all.getRolesList());
+        context.display().message(all, all.getRolesList());
     }
 
     void grantPermission() throws GrpcCallException {

@@ -53,7 +53,7 @@ record V3UserCommands(AuthCommandContext context, StdStreams streams) {
             }
         } else {
             context.display()
-                    .accounts(
+                    .message(
                             user,
                             List.of(
                                     title,
@@ -66,7 +66,7 @@ record V3UserCommands(AuthCommandContext context, StdStreams streams) {
     void list() throws GrpcCallException {
         context.args(0, 0, "user list command requires no arguments");
         var all = context.read(it -> it.userList(AuthUserListRequest.getDefaultInstance()));
-        context.display().accounts(all, all.getUsersList());
+        context.display().message(all, all.getUsersList());
     }
 
     void setPassword() throws GrpcCallException {

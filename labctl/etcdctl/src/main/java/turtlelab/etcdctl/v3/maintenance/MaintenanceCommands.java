@@ -2,11 +2,14 @@ package turtlelab.etcdctl.v3.maintenance;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import turtlelab.api.AlarmMember;
 import turtlelab.api.AlarmRequest;
 import turtlelab.api.AlarmResponse;
 import turtlelab.api.CompactionRequest;
 import turtlelab.api.DefragmentRequest;
+import turtlelab.api.DowngradeRequest;
+import turtlelab.api.DowngradeRequest.DowngradeAction;
 import turtlelab.api.HashKVRequest;
 import turtlelab.api.KVGrpc;
 import turtlelab.api.MaintenanceGrpc;
@@ -53,6 +56,27 @@ public final class MaintenanceCommands {
                     CtlErrors.FAILED,
                     "Error: strconv.ParseInt: parsing \"" + arg + "\": invalid syntax");
         }
+    }
+
+    public void downgrade(DowngradeAction action, ParsedFlags flags) throws GrpcCallException {
+        var verb = action.name().toLowerCase(Locale.ROOT);
+        boolean cancels = action == DowngradeAction.CANCEL;
+        if (flags.args().size() != (cancels ? 0 : 1)) {
+            throw CtlErrors.badArguments(
+                    "downgrade %s takes %s"
+                            .formatted(verb, cancels ? "no argument" : "the target version"));
+        }
+        var request =
+                DowngradeRequest.newBuilder()
+                        .setAction(action)
+                        .setVersion(String.join("", flags.args()))
+                        .build();
+        var response = cluster.write(it -> MaintenanceGrpc.newBlockingStub(it).downgrade(request));
+        display.message(
+                response,
+                List.of(
+                        "Downgrade %s success, cluster version %s"
+                                .formatted(verb, response.getVersion())));
     }
 
     public void listAlarms(ParsedFlags flags) throws GrpcCallException {

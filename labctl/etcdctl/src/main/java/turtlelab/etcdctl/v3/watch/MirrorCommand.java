@@ -132,7 +132,8 @@ public final class MirrorCommand {
     }
 
     /** Where keys go, and under which names. */
-    private record Copy(ByteString prefix, ByteString destPrefix, GrpcCluster destination) {
+    private record Copy(
+            ByteString prefix, ByteString destPrefix, GrpcCluster destination, long maxTxnOps) {
 
         static Copy of(ParsedFlags flags, GrpcCluster destination) {
             var prefix = flags.text("prefix", "");
@@ -145,7 +146,10 @@ public final class MirrorCommand {
             }
             var kept = destPrefix.isEmpty() && !isCut ? prefix : destPrefix;
             return new Copy(
-                    ByteString.copyFromUtf8(prefix), ByteString.copyFromUtf8(kept), destination);
+                    ByteString.copyFromUtf8(prefix),
+                    ByteString.copyFromUtf8(kept),
+                    destination,
+                    flags.number("max-txn-ops", MAX_TXN_OPS));
         }
 
         CtlKeyRange range() {
@@ -174,7 +178,7 @@ public final class MirrorCommand {
             long revision = 0;
             for (var event : events) {
                 boolean isNew = event.getKv().getModRevision() != revision;
-                if (!batch.isEmpty() && (isNew || batch.size() == MAX_TXN_OPS)) {
+                if (!batch.isEmpty() && (isNew || batch.size() == maxTxnOps)) {
                     commit(batch);
                     batch.clear();
                 }

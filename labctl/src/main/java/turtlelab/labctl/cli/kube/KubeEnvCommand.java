@@ -1,0 +1,41 @@
+package turtlelab.labctl.cli.kube;
+
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import turtlelab.common.base.Json;
+import turtlelab.labctl.cli.support.ClientVariables;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.lab.kube.KubeControlPlane;
+
+/** {@code labctl kube env}. */
+@Command(
+        name = "env",
+        header = "Print the variables that point kubectl at the lab.",
+        description = "For a shell: eval \"$(labctl kube env)\"",
+        footer = {"%nExamples:", "  labctl kube env", "  labctl kube env --json"})
+final class KubeEnvCommand implements Callable<Integer> {
+    @Mixin private final LabOptions options = new LabOptions();
+
+    @Option(names = "--json", description = "Print JSON.")
+    private boolean json;
+
+    @Override
+    public Integer call() {
+        var kube = new KubeControlPlane(options.existing());
+        if (!kube.exists()) {
+            throw OptionValues.invalid("this lab has no kube-apiserver: run `labctl kube up`");
+        }
+        var out = options.session().streams().out();
+        if (json) {
+            out.println(Json.write(kube.environment()));
+        } else {
+            kube.environment()
+                    .forEach((name, value) -> out.println(ClientVariables.export(name, value)));
+        }
+        return ExitCodes.OK;
+    }
+}

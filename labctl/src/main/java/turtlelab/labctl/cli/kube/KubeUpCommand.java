@@ -1,0 +1,78 @@
+package turtlelab.labctl.cli.kube;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import turtlelab.common.base.Json;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.cli.support.TimeoutOption;
+import turtlelab.labctl.lab.kube.KubeControlPlane;
+
+/** {@code labctl kube up}. */
+@Command(
+        name = "up",
+        header = "Start a kube-apiserver on the lab, and wait until it is ready.",
+        description =
+                "It comes from the PATH, listens on loopback, and has generated credentials. Safe"
+                        + " to repeat.",
+        footer = {
+            "%nExamples:",
+            "  labctl kube up",
+            "  labctl kube up --controllers",
+            "  labctl kube up -- --etcd-compaction-interval=10s"
+        })
+final class KubeUpCommand implements Callable<Integer> {
+    @Mixin private final LabOptions options = new LabOptions();
+
+    @Mixin private final TimeoutOption timeout = new TimeoutOption();
+
+    @Option(names = "--controllers", description = "Also start kube-controller-manager.")
+    private boolean controllers;
+
+    @Option(names = "--port", paramLabel = "PORT", description = "Its port (at first: 6443).")
+    private Optional<Integer> port = Optional.empty();
+
+    @Option(names = "--json", description = "Print JSON.")
+    private boolean json;
+
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "FLAG",
+            description = "After --: more flags of kube-apiserver.")
+    private List<String> flags = List.of();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (port.filter(it -> it < 1 || it > 65_535).isPresent()) {
+            throw OptionValues.invalid("--port: use 1 to 65535");
+        }
+        var lab = options.existing();
+        var kube = new KubeControlPlane(lab);
+        try (var progress =
+                options.session()
+                        .progress("`labctl kube up` continues, `labctl kube down` removes it.")) {
+            kube.start(
+                    new KubeControlPlane.Options(port, controllers, flags, timeout.limit(lab)),
+                    progress);
+        }
+        var out = options.session().streams().out();
+        if (json) {
+            out.println(
+                    Json.write(Map.of("server", kube.url(), "environment", kube.environment())));
+        } else {
+            out.printf(
+                    "Kubernetes is ready at %s.%nTry next:%n  eval \"$(labctl kube env)\"%n "
+                            + " kubectl get namespaces%n",
+                    kube.url());
+        }
+        return ExitCodes.OK;
+    }
+}

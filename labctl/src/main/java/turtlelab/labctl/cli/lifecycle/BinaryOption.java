@@ -1,0 +1,55 @@
+package turtlelab.labctl.cli.lifecycle;
+
+import java.util.List;
+import picocli.CommandLine.Option;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.cli.support.CliSession;
+import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.lab.Engine;
+import turtlelab.labctl.lab.Lab;
+import turtlelab.labctl.lab.LiveLab;
+
+/** The option that chooses a real etcd program. */
+final class BinaryOption {
+    @Option(
+            names = "--binary",
+            paramLabel = "FILE",
+            description = "The etcd to run, 3.4 to 3.7 (at first: the one on the PATH).")
+    private String binary = "";
+
+    boolean isGiven() {
+        return !binary.isEmpty();
+    }
+
+    /** The lab with this program on these nodes. */
+    Lab applyTo(Lab lab, List<NodeSpec> nodes, CliSession session) {
+        if (!isGiven()) {
+            return lab;
+        }
+        if (lab.engine() != Engine.ETCD) {
+            throw OptionValues.invalid(
+                    "--binary chooses a real etcd: create the lab with --engine etcd");
+        }
+        return lab.withBinary(
+                nodes,
+                binary.contains("/")
+                        ? session.folder().resolve(binary).normalize().toString()
+                        : binary);
+    }
+
+    /** The lab to create; an existing one must have this program already. */
+    LiveLab toCreate(LiveLab lab, CliSession session) {
+        var wanted = applyTo(lab.lab(), lab.lab().nodes(), session);
+        if (wanted.equals(lab.lab())) {
+            return lab;
+        }
+        if (lab.folder().isRecorded()) {
+            throw new LabException(
+                    LabException.Kind.REFUSED,
+                    "this lab runs another etcd: `labctl restart --binary %s` upgrades it"
+                            .formatted(binary));
+        }
+        return lab.withLab(wanted);
+    }
+}

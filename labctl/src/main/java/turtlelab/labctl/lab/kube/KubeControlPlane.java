@@ -1,0 +1,238 @@
+package turtlelab.labctl.lab.kube;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import turtlelab.common.base.Deadline;
+import turtlelab.common.base.IoErrors;
+import turtlelab.common.http.SimpleHttp;
+import turtlelab.common.tls.Tls;
+import turtlelab.drivers.exec.FileTree;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.cert.CertSubject;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.preflight.PortCheck;
+import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.render.ProgressReporter;
+
+/** A real kube-apiserver that stores its objects in the lab, and optionally its controllers. */
+public final class KubeControlPlane {
+    private static final String SAVED_PORT = "kube-port";
+    private static final int DEFAULT_PORT = 6443;
+
+    /** Longer than the apiserver's own two seconds for etcd. */
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
+
+    private final LiveLab lab;
+    private final Path folder;
+    private final KubeCredentials credentials;
+    private final KubeProcess apiserver;
+    private final KubeProcess controllers;
+
+    public KubeControlPlane(LiveLab lab) {
+        this.lab = lab;
+        this.folder = lab.folder().path().resolve("kube.d"); // no node can have this name
+        this.credentials = new KubeCredentials(folder);
+        this.apiserver = new KubeProcess("kube-apiserver", folder.resolve("apiserver"));
+        this.controllers =
+                new KubeProcess("kube-controller-manager", folder.resolve("controllers"));
+    }
+
+    /**
+     * What to start.
+     *
+     * @param flags more flags of the apiserver
+     */
+    public record Options(
+            Optional<Integer> port,
+            boolean withControllers,
+            List<String> flags,
+            Duration timeout) {}
+
+    /** Starts what is not running, and waits until it is ready. */
+    public void start(Options options, ProgressReporter progress)
+            throws IOException, InterruptedException {
+        var program = apiserver.locate(lab.programs());
+        var manager =
+                Optional.of(controllers)
+                        .filter(_ -> options.withControllers)
+                        .map(it -> it.locate(lab.programs()));
+        var deadline = Deadline.in(options.timeout, lab.time());
+        if (apiserver.process().isEmpty()) {
+            prepare(options.port.orElse(port()));
+            apiserver.start(program, apiserverFlags(options.flags));
+        } else if (!options.flags.isEmpty() || options.port.orElse(port()) != port()) {
+            throw new LabException(
+                    LabException.Kind.REFUSED,
+                    "kube-apiserver is running: `labctl kube down` first, which keeps its objects");
+        }
+        await(apiserver, "/readyz", deadline, progress);
+        if (manager.isPresent()) {
+            controllers.start(
+                    manager.get(),
+                    List.of(
+                            "--kubeconfig=" + credentials.kubeconfig(),
+                            "--secure-port=0",
+                            "--leader-elect=false",
+                            "--flex-volume-plugin-dir=" + controllers.home().resolve("plugins"),
+                            "--root-ca-file=" + credentials.certificate("ca"),
+                            "--service-account-private-key-file=" + credentials.key("tokens")));
+            await(
+                    controllers,
+                    "/api/v1/namespaces/default/serviceaccounts/default",
+                    deadline,
+                    progress);
+        }
+    }
+
+    private void prepare(int port) throws InterruptedException {
+        if (LabStatus.settled(lab).leader().isEmpty()) {
+            throw new LabException(
+                    LabException.Kind.UNHEALTHY,
+                    "the lab has no leader: run `labctl up`, or see `labctl status`");
+        }
+        var check =
+                new PortCheck(apiserver.name(), host(), port).check("choose another with --port");
+        if (check.isProblem()) {
+            throw new LabException(LabException.Kind.REFUSED, check.what() + ": " + check.fix());
+        }
+        lab.folder().save(SAVED_PORT, String.valueOf(port));
+        credentials.create(host(), port);
+    }
+
+    private List<String> apiserverFlags(List<String> more) {
+        var flags =
+                new ArrayList<>(
+                        List.of(
+                                "--etcd-servers=" + lab.endpoints(),
+                                "--bind-address=" + host(),
+                                "--advertise-address=" + host(),
+                                "--secure-port=" + port(),
+                                "--endpoint-reconciler-type=none",
+                                "--service-cluster-ip-range=10.96.0.0/24",
+                                "--authorization-mode=RBAC",
+                                "--anonymous-auth=false",
+                                "--client-ca-file=" + credentials.certificate("ca"),
+                                "--tls-cert-file=" + credentials.certificate("apiserver"),
+                                "--tls-private-key-file=" + credentials.key("apiserver"),
+                                "--service-account-issuer=" + url(),
+                                "--service-account-key-file=" + credentials.certificate("tokens"),
+                                "--service-account-signing-key-file=" + credentials.key("tokens")));
+        if (lab.lab().tls()) {
+            var root = lab.authority().files(CertSubject.ROOT);
+            flags.addAll(
+                    List.of(
+                            "--etcd-cafile=" + root.caFile(),
+                            "--etcd-certfile=" + root.certificate(),
+                            "--etcd-keyfile=" + root.key()));
+        }
+        flags.addAll(more);
+        return flags;
+    }
+
+    private void await(
+            KubeProcess program, String path, Deadline deadline, ProgressReporter progress)
+            throws IOException, InterruptedException {
+        progress.stage(program.name(), "starting");
+        var tls = credentials.admin();
+        for (var error = probe(path, tls); error.isPresent(); error = probe(path, tls)) {
+            program.requireRunning();
+            if (deadline.isOver()) {
+                throw new LabException(
+                        LabException.Kind.UNHEALTHY,
+                        "%s runs, but is not ready (%s): see %s and `labctl status`"
+                                .formatted(program.name(), error.get(), program.log()));
+            }
+            lab.time().pause(Duration.ofMillis(250));
+        }
+        progress.stage(program.name(), "ready");
+    }
+
+    /** Why a request fails; empty if it succeeds. */
+    private Optional<String> probe(String path, Tls tls) {
+        try {
+            var reply =
+                    SimpleHttp.forMembers(tls, PROBE_TIMEOUT)
+                            .send(SimpleHttp.Request.get(url() + path));
+            var failed =
+                    reply.body()
+                            .lines()
+                            .filter(it -> it.startsWith("[-]"))
+                            .map(it -> it.substring(3).replaceFirst(":.*", ""))
+                            .findFirst();
+            return reply.status() == 200
+                    ? Optional.empty()
+                    : Optional.of(failed.orElse("status " + reply.status()));
+        } catch (IOException e) {
+            return Optional.of(IoErrors.describe(e));
+        }
+    }
+
+    public boolean exists() {
+        return Files.exists(credentials.kubeconfig());
+    }
+
+    /** The variables that keep kubectl out of the user's own configuration and cache. */
+    public SortedMap<String, String> environment() {
+        return new TreeMap<>(
+                Map.of(
+                        "KUBECONFIG",
+                        credentials.kubeconfig().toString(),
+                        "KUBECACHEDIR",
+                        folder.resolve("cache").toString()));
+    }
+
+    /** A line for each program that was started. */
+    public List<String> status() {
+        return Stream.of(apiserver, controllers)
+                .filter(it -> Files.exists(it.home()))
+                .map(it -> it.name() + ": " + status(it))
+                .toList();
+    }
+
+    private String status(KubeProcess program) {
+        var process = program.process();
+        if (process.isEmpty()) {
+            return "stopped; see " + program.log();
+        }
+        var state =
+                program.equals(apiserver)
+                        ? probe("/readyz", credentials.admin())
+                                        .map("not ready (%s)"::formatted)
+                                        .orElse("ready")
+                                + " at "
+                                + url()
+                        : "running";
+        return state + ", PID " + process.get().pid();
+    }
+
+    /** Ends the programs and removes their files. The objects stay in etcd. */
+    public void remove() throws InterruptedException {
+        if (Files.exists(folder)) {
+            controllers.kill();
+            apiserver.kill();
+            FileTree.remove(folder);
+        }
+    }
+
+    public String url() {
+        return "https://" + host() + ":" + port();
+    }
+
+    /** A loopback address that no other lab has. */
+    private String host() {
+        return lab.lab().nodes().getFirst().local();
+    }
+
+    private int port() {
+        return lab.folder().saved(SAVED_PORT).map(Integer::valueOf).orElse(DEFAULT_PORT);
+    }
+}

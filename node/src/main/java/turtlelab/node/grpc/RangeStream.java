@@ -1,0 +1,80 @@
+package turtlelab.node.grpc;
+
+import io.grpc.Metadata;
+import java.nio.channels.ClosedChannelException;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import turtlelab.api.KVGrpc;
+import turtlelab.api.RangeRequest;
+import turtlelab.api.RangeResponse;
+import turtlelab.api.RangeStreamResponse;
+import turtlelab.node.grpc.stream.PacedStream;
+import turtlelab.node.grpc.stream.ResponseSink;
+import turtlelab.node.grpc.stream.StreamServer;
+
+/**
+ * etcd 3.7's RangeStream call: a Range in parts, of which the last has the header and the count.
+ */
+final class RangeStream extends PacedStream<RangeRequest, RangeStreamResponse> {
+    private static final Logger LOG = LoggerFactory.getLogger(RangeStream.class);
+
+    private final Rpc<RangeRequest, RangeResponse> range;
+    private final Metadata headers;
+
+    private RangeStream(
+            Rpc<RangeRequest, RangeResponse> range,
+            ResponseSink<RangeStreamResponse> sink,
+            Metadata headers) {
+        super(sink, "range-stream", RangeRequest.getDefaultInstance());
+        this.range = range;
+        this.headers = headers;
+    }
+
+    /** Serves through the Range among these calls, and so has the same checks. */
+    @SuppressWarnings("unchecked") // The method determines the types.
+    static StreamServer<RangeRequest, RangeStreamResponse> server(List<Rpc<?, ?>> calls) {
+        var range =
+                (Rpc<RangeRequest, RangeResponse>)
+                        calls.stream()
+                                .filter(it -> it.method().equals(KVGrpc.getRangeMethod()))
+                                .findFirst()
+                                .orElseThrow();
+        return (sink, headers) -> new RangeStream(range, sink, headers);
+    }
+
+    @Override
+    protected void serve(RangeRequest request) {
+        if (RequestMapper.range(request).options().isSortedOrFiltered()) {
+            sink.fail(EtcdError.UNSUPPORTED_RANGE_STREAM);
+            return;
+        }
+        try {
+            switch (range.call().apply(request, headers).join()) {
+                case RpcResult.Failed<RangeResponse>(var error) ->
+                        sink.fail(ResponseLimitLog.note("RangeStream", error));
+                case RpcResult.Ok<RangeResponse>(var last, var reservation) ->
+                        sendAll(last, reservation);
+            }
+        } catch (ClosedChannelException _) {
+            LOG.debug("a range stream was closed before it was complete");
+        } catch (RuntimeException e) {
+            sink.fail(range.error(e));
+        }
+    }
+
+    private void sendAll(RangeResponse last, MemoryReservation reservation)
+            throws ClosedChannelException {
+        try (reservation) {
+            var parts = reservation.parts();
+            if (parts.isPresent()) {
+                for (var part : parts.get()) {
+                    send(RangeStreamResponse.newBuilder().setRangeResponse(part).build());
+                }
+            }
+            send(RangeStreamResponse.newBuilder().setRangeResponse(last).build());
+            awaitReady(); // the reservation covers the send buffer
+            sink.end();
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package turtlelab.node.grpc.stream;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import java.nio.channels.ClosedChannelException;
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import turtlelab.node.grpc.EtcdError;
+
+/** A call with one request, whose responses a virtual thread sends at the client's pace. */
+public abstract class PacedStream<Q, A> implements StreamListener<Q> {
+    /** How long a client may read nothing, since its stream pins disk space. */
+    public static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    protected final ResponseSink<A> sink;
+    private final String threadName;
+    private final Q emptyRequest;
+    private final Semaphore woken = new Semaphore(0);
+    private boolean started;
+    private volatile boolean closed;
+
+    protected PacedStream(ResponseSink<A> sink, String threadName, Q emptyRequest) {
+        this.sink = sink;
+        this.threadName = threadName;
+        this.emptyRequest = emptyRequest;
+    }
+
+    /** Sends all responses and ends the call; may block. */
+    protected abstract void serve(Q request);
+
+    @Override
+    public final void request(Q request) {
+        started = true;
+        var _ = Thread.ofVirtual().name(threadName).start(() -> serve(request));
+    }
+
+    /** The gateway treats a missing body as an empty request. */
+    @Override
+    public final void halfClosed() {
+        if (!started) {
+            request(emptyRequest);
+        }
+    }
+
+    @Override
+    public final void ready() {
+        woken.release();
+    }
+
+    @Override
+    public final void closed() {
+        closed = true;
+        woken.release();
+    }
+
+    /** Waits until the client is ready; throws if the call has ended or timed out. */
+    protected final void awaitReady() throws ClosedChannelException {
+        while (!closed && !sink.isReady()) {
+            if (!Uninterruptibles.tryAcquireUninterruptibly(
+                    woken, TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+                sink.fail(EtcdError.TIMED_OUT);
+                throw new ClosedChannelException();
+            }
+            woken.drainPermits();
+        }
+        if (closed) {
+            throw new ClosedChannelException();
+        }
+    }
+
+    protected final void send(A response) throws ClosedChannelException {
+        awaitReady();
+        sink.send(response);
+    }
+}
