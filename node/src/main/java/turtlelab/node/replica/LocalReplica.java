@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import turtlelab.node.base.ClusterId;
 import turtlelab.node.base.MemberId;
@@ -25,14 +24,11 @@ import turtlelab.node.consensus.RaftSnapshotWriter;
 import turtlelab.node.consensus.RaftStatus;
 import turtlelab.node.consensus.StateMachine;
 import turtlelab.node.replica.codec.CommandCodec;
-import turtlelab.node.replica.codec.ProposalId;
 import turtlelab.node.replica.maintenance.DirectMemory;
 import turtlelab.node.replica.maintenance.Maintenance;
 import turtlelab.node.replica.maintenance.QuotaMonitor;
 import turtlelab.node.replica.maintenance.StoreMaintenance;
-import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.Command;
-import turtlelab.node.state.Rejection;
 import turtlelab.node.state.ReplicatedState;
 import turtlelab.node.state.ResponseBudget;
 import turtlelab.node.state.StateView;
@@ -63,7 +59,7 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
     private final StoreMaintenance maintenance;
     private final QuotaMonitor quota;
     private final PeriodicTask timer;
-    private final AtomicLong sequence;
+    private final Proposer proposer;
     private final V2EventPublisher v2Events = new V2EventPublisher();
     private final ApplyMetrics applyMetrics;
     private final AppliedState recovered;
@@ -92,8 +88,7 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
         this.reads =
                 new ReadIndexBatcher(
                         leaderTracker, completions, settings.requestTimeout().toNanos());
-        // IDs must differ from those that this member proposed before a restart.
-        this.sequence = new AtomicLong(time.now().toEpochMilli() << 20);
+        this.proposer = new Proposer(settings, tracker, state);
         var access = new ReplicaMaintenanceAccess(this, commits, state, leaderTracker);
         this.maintenance = new StoreMaintenance(access, workers, time);
         this.quota = new QuotaMonitor(settings.self(), settings.limits(), access, this::execute);
@@ -180,31 +175,17 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
     public CompletableFuture<Outcome> execute(Command command, ResponseBudget budget) {
         var refusal = ProposalTracker.validate(command);
         if (refusal.isPresent()) {
-            return CompletableFuture.completedFuture(refused(refusal.get()));
+            return CompletableFuture.completedFuture(proposer.refused(refusal.get()));
         }
         var full = quota.rejection(command);
-        return full.isPresent() ? full.get().thenApply(this::refused) : propose(command, budget);
-    }
-
-    private CompletableFuture<Outcome> propose(Command command, ResponseBudget budget) {
-        var id = nextId();
-        var encoded = CommandCodec.encode(id, command);
-        if (encoded.length() > settings.maxBytesOf(command)) {
-            return CompletableFuture.completedFuture(refused(Rejection.REQUEST_TOO_LARGE));
-        }
-        var future = new CompletableFuture<Outcome>();
-        var body = new PendingProposal.Body.OfCommand(encoded, budget, future);
-        tracker.submit(id.sequence(), new PendingProposal(body, settings.deadline()));
-        return future;
+        return full.isPresent()
+                ? full.get().thenApply(proposer::refused)
+                : proposer.propose(command, budget);
     }
 
     @Override
     public CompletableFuture<Outcome.Change> changeInTerm(MembershipChange change, long term) {
-        var id = nextId();
-        var future = new CompletableFuture<Outcome.Change>();
-        var body = new PendingProposal.Body.OfChange(change, id.encoded(), term, future);
-        tracker.submit(id.sequence(), new PendingProposal(body, settings.deadline()));
-        return future;
+        return proposer.proposeChange(change, term);
     }
 
     @Override
@@ -393,13 +374,5 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
         commits.replace(next);
         v2Events.replaced();
         reads.appliedUpTo(applied.index());
-    }
-
-    private Outcome refused(Rejection rejection) {
-        return new Outcome.Applied(new ApplyResult.Refused(rejection), state.appliedIndex(), 0);
-    }
-
-    private ProposalId nextId() {
-        return new ProposalId(settings.self(), sequence.incrementAndGet());
     }
 }

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -26,7 +25,6 @@ import turtlelab.node.replica.ManualNodeTime;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.Command;
-import turtlelab.node.state.MemberTable.MemberInfo;
 import turtlelab.node.state.Rejection;
 import turtlelab.node.state.auth.AuthInfo;
 import turtlelab.node.state.mvcc.Operation;
@@ -38,7 +36,7 @@ class LessorTest {
 
     private final FakeReplica replica = new FakeReplica();
     private final ManualNodeTime time = new ManualNodeTime();
-    private final OtherLeader other = new OtherLeader();
+    private final FakeLeaseForwarder other = new FakeLeaseForwarder();
     private final Lessor lessor = lessor(Duration.ofSeconds(1));
 
     @AfterEach
@@ -371,33 +369,5 @@ class LessorTest {
 
     private static LeaseResult running(long left, long granted) {
         return new LeaseResult.Alive(left, granted, List.of());
-    }
-
-    /** A fake leader that responds when the test says so. */
-    private static final class OtherLeader implements LeaseForwarder {
-        private final List<List<Long>> asked = new ArrayList<>();
-        private CompletableFuture<Optional<List<LeaseResult>>> next = new CompletableFuture<>();
-
-        @Override
-        public CompletableFuture<Optional<List<LeaseResult>>> keepAlive(
-                MemberInfo leader, List<Long> leases) {
-            asked.add(leases);
-            next = new CompletableFuture<>();
-            return next;
-        }
-
-        @Override
-        public CompletableFuture<Optional<List<LeaseResult>>> timeToLive(
-                MemberInfo leader, TimeToLiveRequest request) {
-            return CompletableFuture.completedFuture(Optional.empty());
-        }
-
-        void respond(LeaseResult... results) {
-            next.complete(Optional.of(List.of(results)));
-        }
-
-        void dropRequest() {
-            next.complete(Optional.empty());
-        }
     }
 }

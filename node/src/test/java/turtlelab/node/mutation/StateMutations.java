@@ -72,7 +72,7 @@ final class StateMutations {
                                             + "aFailedSyncIsFatalForAnyCaller")),
                     new SourceMutation(
                             "numbers of proposals repeat after a restart",
-                            "replica/LocalReplica.java",
+                            "replica/Proposer.java",
                             "new AtomicLong(time.now().toEpochMilli() << 20)",
                             "new AtomicLong()",
                             MutationDetector.test(

@@ -250,24 +250,8 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, RaftTransp
 
     /** Interrupts the log thread's work at a random step, like a power loss. */
     void leaveHalfDone(SimulatedDisk disk, SplittableRandom random) {
-        var steps = new int[] {random.nextInt(4)};
-        disk.setFaults(
-                _ -> {
-                    if (steps[0]-- == 0) {
-                        throw new PowerLossException();
-                    }
-                });
-        try {
-            var tasks = interrupted.isEmpty() ? log.inProgress() : interrupted;
-            new LogWorker(store).run(tasks, _ -> {});
-        } catch (PowerLossException | IOException _) {
-            // the process is gone, so the result is irrelevant
-        }
-    }
-
-    /** Thrown to abort this run at the moment of a power loss. */
-    private static final class PowerLossException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
+        var tasks = interrupted.isEmpty() ? log.inProgress() : interrupted;
+        InterruptedLogWrite.run(store, tasks, disk, random);
     }
 
     private void handle(EngineEvent event) {
