@@ -13,7 +13,7 @@ final class ConsensusMutations {
     static final List<SourceMutation> ALL =
             List.of(
                     new SourceMutation(
-                            "the log is cut before the state is on disk",
+                            "the log is truncated before the state is durable",
                             "consensus/engine/EngineLoop.java",
                             "Math.min(applied.durable(), Math.max(tail,"
                                 + " raft.log().start().index())); if (applied.durable() > durable"
@@ -21,7 +21,7 @@ final class ConsensusMutations {
                             "Math.max(tail, raft.log().start().index()); if (upTo > released)",
                             MutationDetector.simulator(NODE_STOPPED)),
                     new SourceMutation(
-                            "a new leader forgets a pending change of members",
+                            "a new leader ignores a pending membership change",
                             "consensus/raft/Leader.java",
                             "pendingChange = state.log.lastIndex(); for",
                             "for",
@@ -33,32 +33,32 @@ final class ConsensusMutations {
                             "for (long index = commit; index < commit; index++)",
                             MutationDetector.simulator(VOTERS_ONLY)),
                     new SourceMutation(
-                            "a forwarded write is told \"not taken\" after a restart though it was",
+                            "an accepted forwarded write is rejected after a restart",
                             "consensus/raft/ForwardedProposals.java",
                             "request.term() > termAtStart",
                             "request.term() > 0",
                             MutationDetector.simulator(APPLY_IN_ORDER)),
                     new SourceMutation(
-                            "a torn write takes the news of a change of members along",
+                            "a torn write loses the commit of a membership change",
                             "consensus/raft/RaftRules.java",
                             "if (change && later) { return index; }",
                             "if (change && later) { return written; }",
                             MutationDetector.script(
                                     "Two changes of members soon after each other")),
                     new SourceMutation(
-                            "a node speaks in a term that is not on its disk",
+                            "a node sends messages before its term is durable",
                             "consensus/raft/RaftState.java",
                             "return unstable.onDisk().term() == term;",
                             "return true;",
                             MutationDetector.simulator(TERM_DURABLE)),
                     new SourceMutation(
-                            "a lone voter leads before its vote is on disk",
+                            "a single voter leads before its vote is durable",
                             "consensus/raft/RaftRules.java",
                             "ownVoteCounts(boolean onDisk) { return onDisk;",
                             "ownVoteCounts(boolean onDisk) { return true;",
                             MutationDetector.script("One voter and a learner")),
                     new SourceMutation(
-                            "a leader that won late takes part in other elections",
+                            "a leader elected by late votes skips leader stickiness",
                             "consensus/raft/Raft.java",
                             "state.timer.reset(); state.leader(state.self());",
                             "state.leader(state.self());",

@@ -56,9 +56,9 @@ class MutationsTest {
             var nothing = Files.createDirectory(folder.resolve("nothing"));
             assertThat(MutationRunner.run(detector, nothing)).as("without a bug").isEmpty();
         }
-        var planted = Files.createDirectory(folder.resolve("planted"));
-        COMPILER.compile(bug, planted);
-        assertThat(MutationRunner.run(detector, planted))
+        var mutated = Files.createDirectory(folder.resolve("mutated"));
+        COMPILER.compile(bug, mutated);
+        assertThat(MutationRunner.run(detector, mutated))
                 .as("what %s says of it", detector.method())
                 .anyMatch(detector::detects);
     }

@@ -7,7 +7,7 @@ final class ServiceMutations {
     static final List<SourceMutation> ALL =
             List.of(
                     new SourceMutation(
-                            "of two images offered in a row the second fails",
+                            "the second of two consecutive snapshot offers fails",
                             "consensus/engine/SnapshotReceiver.java",
                             "next = offer; } else if (!current.installing())",
                             "begin(offer); } else if (!current.installing())",
@@ -15,7 +15,7 @@ final class ServiceMutations {
                                     "consensus.engine.SnapshotTransfersTest#"
                                             + "ofTwoOffersInARowTheSecondIsInstalled")),
                     new SourceMutation(
-                            "heartbeats wait behind an image on a slow link",
+                            "a snapshot delays heartbeats on a slow link",
                             "consensus/engine/OutgoingSnapshot.java",
                             "return inFlight + nextChunkBytes() <= window;",
                             "return inFlight + nextChunkBytes() <= maxWindow;",
@@ -23,7 +23,7 @@ final class ServiceMutations {
                                     "consensus.engine.SlowLinkTest#"
                                             + "nothingIsSentTwiceAndHeartbeatsComeInTime")),
                     new SourceMutation(
-                            "large requests are read without waiting for room",
+                            "large requests bypass the memory budget",
                             "listener/admission/RequestBudget.java",
                             "var granted = large.acquire(charge(bytes));",
                             "var granted = CompletableFuture.completedFuture(true);",
@@ -32,7 +32,7 @@ final class ServiceMutations {
                                             + "aRequestThatTimesOutWaitingGetsTheReason"
                                             + "AndIsNotApplied")),
                     new SourceMutation(
-                            "a node without memory for its sockets limps on",
+                            "direct memory exhaustion is not reported",
                             "listener/admission/OomReportingAllocator.java",
                             "onExhausted.accept(e); throw e;",
                             "throw e;",
@@ -40,7 +40,7 @@ final class ServiceMutations {
                                     "listener.admission.OomReportingAllocatorTest#"
                                             + "directMemoryExhaustionIsReported")),
                     new SourceMutation(
-                            "two threads draw the same id for a lease",
+                            "two threads generate the same lease ID",
                             "lease/Lessor.java",
                             "synchronized (randomLock) {",
                             "synchronized (new Object()) {",
@@ -48,7 +48,7 @@ final class ServiceMutations {
                                     "lease.LessorTest#"
                                             + "theRandomGeneratorIsUsedByOneThreadAtATime")),
                     new SourceMutation(
-                            "what a sorted range only looked at counts as given",
+                            "a sorted range counts discarded keys in its response size",
                             "state/mvcc/RangeSelector.java",
                             "kept.remove(); keptBytes -= worst.bytes();",
                             "kept.remove();",
@@ -56,7 +56,7 @@ final class ServiceMutations {
                                     "state.mvcc.RangeSelectorTest#"
                                         + "aLimitedRangeOfManyKeysIsReturnedForEverySortTarget")),
                     new SourceMutation(
-                            "a deposed leader still promises lease time",
+                            "a deposed leader still renews leases",
                             "lease/LeaderTermLeases.java",
                             "return time.nanos() - confirmedAt < span.toNanos();",
                             "return confirmedAt - time.nanos() < span.toNanos();",
@@ -64,7 +64,7 @@ final class ServiceMutations {
                                     "lease.LessorTest#"
                                             + "aLeaderWithoutAQuorumAcknowledgesNoKeepalive")),
                     new SourceMutation(
-                            "a new leader promises lease time before it is confirmed",
+                            "a new leader renews leases before a quorum confirms it",
                             "lease/LeaderTermLeases.java",
                             "this.confirmedAt = time.nanos() - window.toNanos();",
                             "this.confirmedAt = time.nanos();",
@@ -73,7 +73,7 @@ final class ServiceMutations {
                                             + "aNewLeaderAcknowledgesNoKeepaliveBeforeA"
                                             + "QuorumConfirmsIt")),
                     new SourceMutation(
-                            "a watch that lacks one revision counts as up to date",
+                            "a watcher one revision behind counts as synced",
                             "watch/UnsyncedWatchers.java",
                             "if (watch.next > syncedTo)",
                             "if (watch.next >= syncedTo)",

@@ -10,19 +10,19 @@ final class StateMutations {
     static final List<SourceMutation> ALL =
             List.of(
                     new SourceMutation(
-                            "data are written before what they stand for",
+                            "data is committed before its applied index",
                             "storage/Storage.java",
                             "putMetadata(metadata); commitAsIs(); syncPins",
                             "commitAsIs(); putMetadata(metadata); syncPins",
                             MutationDetector.wholeMembers(NODE_STOPPED, EQUAL_STATE)),
                     new SourceMutation(
-                            "a defragmentation writes data without what they stand for",
+                            "defragmentation writes data without its applied index",
                             "storage/Storage.java",
                             "commit(metadata); if (store.getFileStore() != null)",
                             "if (store.getFileStore() != null)",
                             MutationDetector.wholeMembers(NODE_STOPPED)),
                     new SourceMutation(
-                            "who joins a restored cluster gets the log instead of an image",
+                            "a new member of a restored cluster gets no snapshot",
                             "consensus/engine/RaftRecovery.java",
                             "|| applied.index() == 0",
                             "|| applied.index() >= 0",
@@ -30,7 +30,7 @@ final class StateMutations {
                                     "consensus.engine.RaftRecoveryTest#"
                                             + "aMemberWithStateNeverSendsTheFirstEntry")),
                     new SourceMutation(
-                            "a start reads the whole log into memory",
+                            "startup reads the whole WAL into memory",
                             "consensus/wal/NewestEntries.java",
                             "while (bytes > maxBytes &&",
                             "while (bytes > Long.MAX_VALUE - maxBytes &&",
@@ -38,7 +38,7 @@ final class StateMutations {
                                     "consensus.engine.LogReplayTest#"
                                         + "whatTheStateLacksIsAppliedFromTheDiskInSmallBatches")),
                     new SourceMutation(
-                            "a reader that is interrupted closes the state's file for everybody",
+                            "an interrupted reader closes the shared state file",
                             "storage/files/DiskFile.java",
                             "handle.readFully(into.array(), start, into.remaining());",
                             "handle.getChannel().read(into.duplicate());",
@@ -55,7 +55,7 @@ final class StateMutations {
                                     "consensus.engine.ApplyWorkerTest#"
                                             + "aConcurrentApplyIsRejected")),
                     new SourceMutation(
-                            "an orderly stop writes an entry that is half applied",
+                            "a graceful shutdown persists a partly applied entry",
                             "replica/LocalReplica.java",
                             "halfApplied = !atRest;",
                             "halfApplied = false;",
@@ -63,7 +63,7 @@ final class StateMutations {
                                     "replica.ReplicaMaintenanceTest#"
                                             + "whatWasLeftHalfAppliedIsNotWritten")),
                     new SourceMutation(
-                            "a member goes on after a failed sync of its state",
+                            "a member ignores a failed sync of its state file",
                             "replica/CommitScheduler.java",
                             "fatal.failed(\"cannot sync the state file\", e);",
                             "",
@@ -71,7 +71,7 @@ final class StateMutations {
                                     "replica.CommitSchedulerTest#"
                                             + "aFailedSyncIsFatalForAnyCaller")),
                     new SourceMutation(
-                            "numbers of proposals repeat after a restart",
+                            "proposal IDs repeat after a restart",
                             "replica/Proposer.java",
                             "new AtomicLong(time.now().toEpochMilli() << 20)",
                             "new AtomicLong()",

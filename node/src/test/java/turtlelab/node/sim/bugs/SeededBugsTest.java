@@ -40,12 +40,12 @@ class SeededBugsTest {
                 return;
             }
         }
-        throw new AssertionError(bug + " was not convicted within " + TIMEOUT);
+        throw new AssertionError(bug + " was not detected within " + TIMEOUT);
     }
 
     @AfterAll
     static void printTable() {
-        System.out.println("| bug | seeds | seconds | broken promise |\n| --- | --- | --- | --- |");
+        System.out.println("| bug | seeds | seconds | invariant |\n| --- | --- | --- | --- |");
         DETECTIONS.forEach(
                 (bug, detection) ->
                         System.out.printf(
