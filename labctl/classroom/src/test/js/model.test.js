@@ -7,7 +7,7 @@ import { Journal } from "../../main/resources/turtlelab/classroom/page/model/jou
 import { Playhead } from "../../main/resources/turtlelab/classroom/page/model/playhead.js";
 import { ServerClock } from "../../main/resources/turtlelab/classroom/page/model/server-clock.js";
 import { timerLeft } from "../../main/resources/turtlelab/classroom/page/model/state.js";
-import { strips } from "../../main/resources/turtlelab/classroom/page/model/strips.js";
+import { strips } from "../../main/resources/turtlelab/classroom/page/model/log-tails.js";
 import { waiting, walking } from "../../main/resources/turtlelab/classroom/page/model/traffic.js";
 import { turtles } from "../../main/resources/turtlelab/classroom/page/model/turtles.js";
 import { visible } from "../../main/resources/turtlelab/classroom/web/text.js";

@@ -4,14 +4,14 @@
 import { Headline } from "./draw/headline.js";
 import { Lists } from "./draw/lists.js";
 import { Logs } from "./draw/logs.js";
-import { Pond } from "./draw/pond.js";
+import { Pond } from "./draw/diagram.js";
 import { Timeline } from "./draw/timeline.js";
 import { Playhead } from "./model/playhead.js";
 import { Client } from "./panel/client.js";
-import { Hands } from "./panel/hands.js";
+import { Hands } from "./panel/actions.js";
 import { listenToKeys } from "./panel/keyboard.js";
 import { LessonPanel } from "./panel/lesson.js";
-import { offerLooks } from "./panel/looks.js";
+import { offerLooks } from "./panel/theme.js";
 import { Replay } from "./panel/replay.js";
 import { SlowMotion } from "./panel/slow-motion.js";
 import { Stream } from "./stream.js";

@@ -6,7 +6,7 @@
  * @typedef {object} Choice
  * @property {string} turtle
  * @property {number} [message] one that is held
- * @property {import("./panel/proposal.js").Trial} [trial] the action being previewed
+ * @property {import("./panel/action-preview.js").Trial} [trial] the action being previewed
  */
 
 /**

@@ -3,16 +3,16 @@
 
 import { change, Refusal } from "../web/server.js";
 import { byId, element, write } from "../web/text.js";
-import { actions } from "./orders.js";
+import { actions } from "./teacher-actions.js";
 import { Table } from "./table.js";
-import { byLesson, summary } from "./words.js";
+import { byLesson, summary } from "./seat-format.js";
 
 const PAUSE_MILLIS = 1000;
 const TIMEOUT_MILLIS = 10_000;
 const table = new Table(/** @type {HTMLTableElement} */ (byId("table")), actions);
 let heard = new Date();
 
-/** @param {{address: string, code: string, seats: import("./words.js").Seat[]}} room */
+/** @param {{address: string, code: string, seats: import("./seat-format.js").Seat[]}} room */
 function show({ address, code, seats }) {
   write(byId("address"), address);
   write(byId("code"), code);

@@ -2,9 +2,9 @@
 // The seats. Rows are changed in place, so that focus and a screen reader keep their place.
 
 import { element, write } from "../web/text.js";
-import { length, who } from "./words.js";
+import { length, who } from "./seat-format.js";
 
-/** @typedef {import("./words.js").Seat} Seat */
+/** @typedef {import("./seat-format.js").Seat} Seat */
 /** @typedef {Record<"lower" | "say" | "reset" | "dismiss", (seat: Seat) => void>} Actions */
 
 const LABELS = { say: "Message", reset: "Reset", dismiss: "Dismiss", lower: "Lower hand" };

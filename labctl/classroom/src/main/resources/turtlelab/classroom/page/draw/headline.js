@@ -4,7 +4,7 @@
 /** @import { Scene } from "../scene.js" */
 /** @import { Stream } from "../stream.js" */
 import { byId, write } from "../../web/text.js";
-import { clockTime, set } from "./pen.js";
+import { clockTime, set } from "./primitives.js";
 
 const LATE = 200;
 

@@ -2,10 +2,10 @@
 // The links between the turtles, with the faults on them.
 
 /** @import { Fault, Link } from "../model/events.js" */
-/** @import { Point } from "./places.js" */
+/** @import { Point } from "./layout.js" */
 import { sameLink } from "../model/traffic.js";
-import { classes, shape } from "./pen.js";
-import { along, degrees, freeSpot, translate } from "./places.js";
+import { classes, shape } from "./primitives.js";
+import { along, degrees, freeSpot, translate } from "./layout.js";
 
 /** @typedef {{from: Point, to: Point, spot: Point}} Way with the position of its marker */
 

@@ -5,7 +5,7 @@
 /** @import { Scene } from "../scene.js" */
 /** @import { Playhead } from "../model/playhead.js" */
 import { byId, element } from "../../web/text.js";
-import { changes, clockTime } from "./pen.js";
+import { changes, clockTime } from "./primitives.js";
 
 const KEYS_SHOWN = 3;
 const MOMENTS_SHOWN = 30;

@@ -2,10 +2,10 @@
 // The logs as a table. Appended, committed and applied are outline, filled and underlined.
 
 /** @import { Scene } from "../scene.js" */
-/** @import { Cell, Strip } from "../model/strips.js" */
+/** @import { Cell, Strip } from "../model/log-tails.js" */
 import { byId, element, write } from "../../web/text.js";
-import { COLUMNS, strips } from "../model/strips.js";
-import { changes, tint } from "./pen.js";
+import { COLUMNS, strips } from "../model/log-tails.js";
+import { changes, tint } from "./primitives.js";
 
 const STAGES = {
   missing: "missing",

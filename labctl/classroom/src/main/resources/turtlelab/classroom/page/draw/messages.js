@@ -3,9 +3,9 @@
 
 /** @import { Message } from "../model/events.js" */
 /** @import { Flight } from "../model/traffic.js" */
-/** @import { Point } from "./places.js" */
-import { classes, set, shape, tint } from "./pen.js";
-import { along, translate } from "./places.js";
+/** @import { Point } from "./layout.js" */
+import { classes, set, shape, tint } from "./primitives.js";
+import { along, translate } from "./layout.js";
 
 /**
  * The first matching pattern sets the style; without a sign the message shows its name.

@@ -1,13 +1,13 @@
 // @ts-check
 // The timeline: leaders, then faults and outages, event markers, and a draggable cursor.
 
-/** @import { Span } from "../model/chronicle.js" */
+/** @import { Span } from "../model/time-spans.js" */
 /** @import { Moment } from "../model/events.js" */
 /** @import { Playhead } from "../model/playhead.js" */
 /** @import { Scene } from "../scene.js" */
 import { byId, element, write } from "../../web/text.js";
 import { KEPT_MILLIS } from "../model/journal.js";
-import { changes, clockTime, set, tint } from "./pen.js";
+import { changes, clockTime, set, tint } from "./primitives.js";
 
 const NEAR = 60_000;
 const NARROWEST = 20_000;

@@ -3,11 +3,11 @@
 // its ring is its election timer.
 
 /** @import { Turtle } from "../model/turtles.js" */
-/** @import { Point } from "./places.js" */
+/** @import { Point } from "./layout.js" */
 import { write } from "../../web/text.js";
 import { describe } from "../model/turtles.js";
-import { classes, set, shape, shorten, tint } from "./pen.js";
-import { translate } from "./places.js";
+import { classes, set, shape, shorten, tint } from "./primitives.js";
+import { translate } from "./layout.js";
 
 const CROWN = "M-13 -49 L-15 -66 L-7 -58 L0 -69 L7 -58 L15 -66 L13 -49Z";
 const SCUTES = "M0 -19 L17 -9.5 V9.5 L0 19 L-17 9.5 V-9.5Z M0 -19V-32 M17 -9.5L28 -16"

@@ -3,7 +3,7 @@
 
 /** @import { Seen } from "./events.js" */
 /** @import { State } from "./state.js" */
-import { Chronicle } from "./chronicle.js";
+import { Chronicle } from "./time-spans.js";
 import { fold, NOTHING } from "./state.js";
 
 export const KEPT_MILLIS = 10 * 60_000;

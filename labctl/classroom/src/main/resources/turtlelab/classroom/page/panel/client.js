@@ -4,7 +4,7 @@
 /** @import { Playhead } from "../model/playhead.js" */
 /** @import { Choice, Scene } from "../scene.js" */
 import { byId, write } from "../../web/text.js";
-import { deed, Proposal } from "./proposal.js";
+import { deed, Proposal } from "./action-preview.js";
 
 export class Client {
   /**

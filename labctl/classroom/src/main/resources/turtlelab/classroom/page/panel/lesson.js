@@ -6,8 +6,8 @@
 /** @import { Scene } from "../scene.js" */
 import { inline, markdown } from "../../web/markdown.js";
 import { byId, element, write } from "../../web/text.js";
-import { changes } from "../draw/pen.js";
-import { button, deed, Proposal } from "./proposal.js";
+import { changes } from "../draw/primitives.js";
+import { button, deed, Proposal } from "./action-preview.js";
 
 const FIRST_LESSON = "first-cluster";
 

@@ -4,7 +4,7 @@
 /** @import { Playhead } from "../model/playhead.js" */
 /** @import { Stream } from "../stream.js" */
 import { byId, write } from "../../web/text.js";
-import { set } from "../draw/pen.js";
+import { set } from "../draw/primitives.js";
 
 export class Replay {
   #playhead;

@@ -6,8 +6,8 @@
 /** @import { Choice, Scene } from "../scene.js" */
 import { byId, element, write } from "../../web/text.js";
 import { tell } from "../draw/messages.js";
-import { changes, set } from "../draw/pen.js";
-import { button, deed, Proposal } from "./proposal.js";
+import { changes, set } from "../draw/primitives.js";
+import { button, deed, Proposal } from "./action-preview.js";
 
 /** @type {[label: string, verb: string, rate: number][]} */
 const RATES = [

@@ -3,9 +3,9 @@
 
 import { change, Refusal } from "../web/server.js";
 import { byId, element, write } from "../web/text.js";
-import { count, who } from "./words.js";
+import { count, who } from "./seat-format.js";
 
-/** @typedef {import("./words.js").Seat} Seat */
+/** @typedef {import("./seat-format.js").Seat} Seat */
 
 const EVERYBODY = 0;
 const text = /** @type {HTMLInputElement} */ (byId("text"));

@@ -3,15 +3,15 @@
 
 /** @import { Scene } from "../scene.js" */
 /** @import { Turtle } from "../model/turtles.js" */
-/** @import { Point } from "./places.js" */
+/** @import { Point } from "./layout.js" */
 import { byId } from "../../web/text.js";
 import { timerLeft } from "../model/state.js";
 import { waiting, walking } from "../model/traffic.js";
 import { turtles } from "../model/turtles.js";
 import { links } from "./links.js";
 import { Messages } from "./messages.js";
-import { changes, set, shape } from "./pen.js";
-import { degrees, frame, places } from "./places.js";
+import { changes, set, shape } from "./primitives.js";
+import { degrees, frame, places } from "./layout.js";
 import { TurtleShape } from "./turtle.js";
 
 /** Events arrive in batches; without this lag a message would first appear mid-link. */
@@ -95,7 +95,7 @@ export class Pond {
 }
 
 /**
- * @param {import("../panel/proposal.js").Deed | undefined} deed
+ * @param {import("../panel/action-preview.js").Deed | undefined} deed
  * @param {string[]} ends of a link
  */
 function isCutBy(deed, ends) {

@@ -6,9 +6,9 @@
 /** @import { Turtle } from "../model/turtles.js" */
 /** @import { Choice, Scene } from "../scene.js" */
 import { byId, element, write } from "../../web/text.js";
-import { changes, set } from "../draw/pen.js";
+import { changes, set } from "../draw/primitives.js";
 import { turtles } from "../model/turtles.js";
-import { button, deed, Proposal } from "./proposal.js";
+import { button, deed, Proposal } from "./action-preview.js";
 
 /** @type {[label: string, verb: string, fits: (turtle: Turtle) => boolean][]} */
 const ON_A_TURTLE = [
