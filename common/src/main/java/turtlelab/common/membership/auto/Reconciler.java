@@ -34,11 +34,11 @@ public final class Reconciler {
             return ReconcileDecision.hold("paused: " + input.state().paused().get());
         }
         if (input.state().size().key().isEmpty()) {
-            return ReconcileDecision.hold("nobody has said yet how many members are wanted");
+            return ReconcileDecision.hold("no target size is set");
         }
         if (!input.voters().hasQuorum()) {
             return ReconcileDecision.hold(
-                    input.voters() + ": the quorum is lost, nothing can be decided");
+                    input.voters() + ": the quorum is lost, membership cannot change");
         }
         return acceptSize()
                 .or(this::finish)
@@ -70,11 +70,11 @@ public final class Reconciler {
         var host = input.nominee(member).orElse(null);
         if (host == null) {
             return ReconcileDecision.hold(
-                    "%s was added by hand and has no vote or has not started: promote or remove it"
+                    "%s was added manually and is a learner or has not started: promote or remove it"
                             .formatted(input.displayName(member)));
         }
         if (input.volunteer(member).isEmpty()) {
-            return withdraw(member, host, "%s volunteers no more");
+            return withdraw(member, host, "%s has deregistered");
         }
         if (!member.voter() && member.started() && member.alive() && member.caughtUp()) {
             return guarded(
@@ -84,7 +84,7 @@ public final class Reconciler {
         }
         return input.state().flags().starting().contains(host)
                 ? ReconcileDecision.hold("waiting for %s to start and catch up".formatted(host))
-                : withdraw(member, host, "%s was nominated and did not get its vote in time");
+                : withdraw(member, host, "%s was nominated but not promoted in time");
     }
 
     /** A learner does not count towards the quorum, so removing it is always safe. */
@@ -108,7 +108,7 @@ public final class Reconciler {
                         host ->
                                 ReconcileDecision.of(
                                         new ReconcileStep.Forget(host),
-                                        host + " is nominated and no member"));
+                                        host + " is nominated but not a member"));
     }
 
     /** Removes dead members first, since they endanger the quorum most; then leaving ones. */
@@ -130,11 +130,11 @@ public final class Reconciler {
             case DEAD ->
                     guarded(
                             new Remove(member, host, Cause.DEAD),
-                            "%s is gone and its member silent".formatted(host),
+                            "%s has deregistered and is unresponsive".formatted(host),
                             QuorumGuard.remove(input.voters(), false));
             case UNKNOWN ->
                     ReconcileDecision.hold(
-                            "%s volunteers no more and its member is silent: dead after %d s"
+                            "%s has deregistered and is unresponsive: dead after %d s"
                                     .formatted(host, input.policy().deadAfter().toSeconds()));
             case ALIVE -> leave(member, host);
         };
@@ -142,11 +142,11 @@ public final class Reconciler {
 
     private ReconcileDecision leave(ObservedMember member, String host) {
         if (input.voters().count() == 1) {
-            return ReconcileDecision.hold(host + " volunteers no more, but it is the last member");
+            return ReconcileDecision.hold(host + " has deregistered, but it is the last member");
         }
-        var why = host + " volunteers no more";
+        var why = host + " has deregistered";
         if (input.stableFor().compareTo(input.policy().leaveDelay()) < 0) {
-            return ReconcileDecision.hold(why + "; first the others must be heard for a moment");
+            return ReconcileDecision.hold(why + "; waiting to confirm the others are healthy");
         }
         var verdict = QuorumGuard.remove(input.voters(), true);
         var step = new Remove(member, host, Cause.LEFT);
@@ -155,8 +155,8 @@ public final class Reconciler {
                         .map(
                                 successor ->
                                         ReconcileDecision.of(
-                                                transferTo(successor), why + " and it leads"))
-                        .orElseGet(() -> ReconcileDecision.hold(why + ", but nobody else can lead"))
+                                                transferTo(successor), why + " and is the leader"))
+                        .orElseGet(() -> ReconcileDecision.hold(why + ", but no successor is ready"))
                 : guarded(step, why, verdict);
     }
 
@@ -208,16 +208,16 @@ public final class Reconciler {
         }
         if (input.voters().down() > 0) {
             return ReconcileDecision.hold(
-                    why + "; a living one is not taken away while another is down");
+                    why + "; no healthy member is removed while another is down");
         }
         return surplus()
                 .map(
                         victim ->
                                 guarded(
                                         remove(victim),
-                                        why + "; " + victim.name() + " goes",
+                                        why + "; " + victim.name() + " is removed",
                                         QuorumGuard.remove(input.voters(), true)))
-                .orElseGet(() -> ReconcileDecision.hold(why + "; the others were added by hand"));
+                .orElseGet(() -> ReconcileDecision.hold(why + "; the others were added manually"));
     }
 
     private Remove remove(Volunteer victim) {
@@ -246,7 +246,7 @@ public final class Reconciler {
             case QuorumVerdict.Refused(var calculation, var fix) ->
                     new ReconcileDecision(
                             new ReconcileStep.Hold(),
-                            why + ", but the guard refuses: " + fix,
+                            why + ", but the quorum guard refuses: " + fix,
                             calculation);
         };
     }
@@ -255,7 +255,7 @@ public final class Reconciler {
         var members = input.voters().count();
         var wanted = input.state().size().wanted();
         if (members >= wanted) {
-            return members == wanted ? "as many members as wanted" : "no fewer members are allowed";
+            return members == wanted ? "the target size is reached" : "the minimum size is reached";
         }
         var penalised = input.state().flags().penalised();
         return "%d of %d members; no volunteer is free%s"
@@ -264,7 +264,7 @@ public final class Reconciler {
                         wanted,
                         penalised.isEmpty()
                                 ? ""
-                                : " (left alone for a while: %s)"
+                                : " (in backoff: %s)"
                                         .formatted(
                                                 String.join(
                                                         ", ",

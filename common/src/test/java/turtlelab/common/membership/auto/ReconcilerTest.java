@@ -35,7 +35,7 @@ class ReconcilerTest {
             var builder = new ReconcileFixture().size(3).members("h1", "h2", "h3");
             var decision = builder.offers("h1", "h2", "h3", "h4").decide();
             assertThat(decision.step()).isEqualTo(new ReconcileStep.Settled());
-            assertThat(decision.why()).isEqualTo("as many members as wanted");
+            assertThat(decision.why()).isEqualTo("the target size is reached");
         }
 
         @Test
@@ -44,7 +44,7 @@ class ReconcilerTest {
             var decision = builder.key(AutoKeys.PENALTY + "h2", "1").decide();
             assertThat(decision.step()).isEqualTo(new ReconcileStep.Settled());
             assertThat(decision.why())
-                    .isEqualTo("1 of 3 members; no volunteer is free (left alone for a while: h2)");
+                    .isEqualTo("1 of 3 members; no volunteer is free (in backoff: h2)");
         }
 
         @Test
@@ -85,7 +85,7 @@ class ReconcilerTest {
             var decision = builder.nominated("h2").learner("h2", false, false).decide();
             assertThat(DecisionLogEntry.describe(decision.step())).isEqualTo("withdraw h2");
             assertThat(decision.why())
-                    .isEqualTo("h2 was nominated and did not get its vote in time");
+                    .isEqualTo("h2 was nominated but not promoted in time");
             assertThat(((ReconcileStep.Remove) decision.step()).cause().isFailure()).isTrue();
         }
 
@@ -93,7 +93,7 @@ class ReconcilerTest {
         void isWithdrawnAtOnceWhenItsHostIsGone() {
             var builder = new ReconcileFixture().size(3).members("h1").offers("h1", "h3");
             builder.nominated("h2").key(AutoKeys.START + "h2", "1").learner("h2", true, true);
-            assertThat(builder.decide().why()).isEqualTo("h2 volunteers no more");
+            assertThat(builder.decide().why()).isEqualTo("h2 has deregistered");
             assertThat(builder.step()).isEqualTo("withdraw h2");
         }
 
@@ -101,7 +101,7 @@ class ReconcilerTest {
         void addedManuallyIsLeftToTheOperator() {
             var decision = new ReconcileFixture().size(3).members("h1").offers("h1", "h2");
             assertThat(decision.learner("h9", false, false).decide().why())
-                    .contains("was added by hand")
+                    .contains("was added manually")
                     .contains("promote or remove it");
         }
 
@@ -132,7 +132,7 @@ class ReconcilerTest {
             var builder =
                     new ReconcileFixture().size(3).members("h1", "h2").silent("h3", State.UNKNOWN);
             assertThat(builder.offers("h1", "h2", "h4").decide().why())
-                    .isEqualTo("h3 volunteers no more and its member is silent: dead after 10 s");
+                    .isEqualTo("h3 has deregistered and is unresponsive: dead after 10 s");
         }
 
         /** A process that still volunteers is not gone, whatever its server does. */
@@ -163,7 +163,7 @@ class ReconcilerTest {
                             .offers("h1", "h2", "h4");
             assertThat(builder.stableFor(Duration.ofMillis(400)).decide().why())
                     .isEqualTo(
-                            "h3 volunteers no more; first the others must be heard for a moment");
+                            "h3 has deregistered; waiting to confirm the others are healthy");
         }
 
         @Test
@@ -186,7 +186,7 @@ class ReconcilerTest {
         void theLastMemberStays() {
             var builder = new ReconcileFixture().size(3).members("h1");
             assertThat(builder.decide().why())
-                    .isEqualTo("h1 volunteers no more, but it is the last member");
+                    .isEqualTo("h1 has deregistered, but it is the last member");
         }
 
         @Test
@@ -195,7 +195,7 @@ class ReconcilerTest {
                     new ReconcileFixture().size(3).members("h1", "h2").silent("h3", State.DEAD);
             var decision = builder.offers("h1", "h3").decide();
             assertThat(decision.step()).isEqualTo(new ReconcileStep.Hold());
-            assertThat(decision.why()).startsWith("h2 volunteers no more, but the guard refuses");
+            assertThat(decision.why()).startsWith("h2 has deregistered, but the quorum guard refuses");
         }
 
         @Test
@@ -218,7 +218,7 @@ class ReconcilerTest {
         @Test
         void aFollowerIsRemoved() {
             assertThat(five().step()).isEqualTo("un-nominate h5");
-            assertThat(five().decide().why()).isEqualTo("5 members, 3 wanted; h5 goes");
+            assertThat(five().decide().why()).isEqualTo("5 members, 3 wanted; h5 is removed");
         }
 
         @Test
@@ -261,7 +261,7 @@ class ReconcilerTest {
                             .members("h1", "h2", "h3")
                             .offers("h1", "h2", "h3");
             assertThat(builder.policy(policy).decide().why())
-                    .isEqualTo("no fewer members are allowed");
+                    .isEqualTo("the minimum size is reached");
         }
     }
 
@@ -277,7 +277,7 @@ class ReconcilerTest {
     @Test
     void withoutASizeNothingIsDone() {
         assertThat(new ReconcileFixture().members("h1").offers("h1", "h2").decide().why())
-                .isEqualTo("nobody has said yet how many members are wanted");
+                .isEqualTo("no target size is set");
     }
 
     @Test
