@@ -25,15 +25,15 @@
   </modules>
 
   <properties>
-    <!-- Tests live for minutes on few processors: what the optimizing compiler and a parallel
-         collector would take is a quarter of all their time. -Dtest.java= for long simulations. -->
+    <!-- Tests are short-lived and have few CPUs: C2 and a parallel GC would cost a quarter of their
+         time. Use -Dtest.java= for long simulations. -->
     <test.java>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=128m</test.java>
     <!-- A test that hangs is interrupted and fails, after all threads have been printed. -->
     <test.limit>15m</test.limit>
     <test.deadline>-Djunit.jupiter.execution.timeout.default=${test.limit} -Djunit.jupiter.execution.timeout.threaddump.enabled=true</test.deadline>
-    <!-- Each process takes seconds to get going. More pay where tests wait for real nodes. -->
+    <!-- A fork takes seconds to start. More forks help where tests wait for real nodes. -->
     <test.processes>1</test.processes>
-    <!-- Tests that wait for whole clusters come first: at a module's end nothing works beside them. -->
+    <!-- Cluster tests run first, so that other tests overlap with their waiting. -->
     <test.order>alphabetical</test.order>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-20T00:00:00Z</project.build.outputTimestamp>
@@ -194,7 +194,7 @@
         <artifactId>jetcd-core</artifactId>
         <version>${jetcd.version}</version>
       </dependency>
-      <!-- What jetcd-core speaks through; it needs Netty 4.2, and gRPC runs on that too. -->
+      <!-- jetcd-core's transport; it needs Netty 4.2, and gRPC runs on that too. -->
       <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-grpc</artifactId>
@@ -357,7 +357,7 @@
               <TURTLE_AOT>wait</TURTLE_AOT>
               <TURTLE_BUILD>never</TURTLE_BUILD>
             </environmentVariables>
-            <!-- One test after the other, but for methods that say otherwise: they wait more than they work. -->
+            <!-- Tests run sequentially, except for mostly idle methods marked as concurrent. -->
             <properties>
               <configurationParameters>
                 junit.jupiter.execution.parallel.enabled = true
@@ -377,7 +377,7 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.4.2</version>
-          <!-- Tells a program its version, which stands at the top of this file. -->
+          <!-- Passes the project version to the programs. -->
           <configuration>
             <archive>
               <manifest>
@@ -479,7 +479,7 @@
           <artifactId>maven-clean-plugin</artifactId>
           <version>3.5.0</version>
           <executions>
-            <!-- A rehearsal that has failed beside the tests is tried again before the scenarios. -->
+            <!-- AOT training that failed during the tests is retried before the scenarios. -->
             <execution>
               <id>rehearsal</id>
               <phase>package</phase>
@@ -558,7 +558,7 @@
         -->
         <errorprone.flags>-Xep:AvoidCommonTypeNames:OFF -Xep:ImmutableEnumChecker:OFF -Xep:InlineFormatString:OFF -Xep:MissingSummary:OFF ${errorprone.foreign}</errorprone.flags>
         <!-- Checks for what we do not use find nothing, and would take a sixth of the time to compile.
-             Whoever takes one of these libraries in takes its paragraph out. -->
+             When you add one of these libraries, remove its group. -->
         <errorprone.foreign>
           <!-- Android -->
           -Xep:BundleDeserializationCast:OFF -Xep:FragmentInjection:OFF -Xep:FragmentNotInstantiable:OFF
@@ -675,8 +675,8 @@
               <compilerArgs>
                 <!--
                   processing: no annotation processor runs, so none claims an annotation.
-                  classfile, path: what other people's jars look like is not ours to mend.
-                  try: close() may pass on whatever closing met, an interrupt too (see Closer).
+                  classfile, path: these warn about third-party jars.
+                  try: close() may rethrow any failure, an interrupt too (see Closer).
                   serial: nothing here is ever written by Java serialization.
                 -->
                 <arg>-Xlint:all,-processing,-classfile,-path,-serial,-try</arg>

@@ -14,7 +14,7 @@
 
   <properties>
     <test.processes>2</test.processes>
-    <!-- "-pl node -am -Dtest=X" comes by here, where no X is. -->
+    <!-- "-pl node -am -Dtest=X" also builds this module, which has no test X. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
   </properties>
 
@@ -80,7 +80,7 @@
 
   <build>
     <plugins>
-      <!-- The rules of the house and a clock moved by hand, for the tests of all modules. -->
+      <!-- Architecture rules and a manual clock, for the tests of all modules. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
@@ -91,7 +91,7 @@
               <goal>test-jar</goal>
             </goals>
             <configuration>
-              <!-- Others name it, so it is there even where tests are not compiled. -->
+              <!-- Other modules depend on it, so build it even if tests are not compiled. -->
               <skip>false</skip>
             </configuration>
           </execution>

@@ -16,11 +16,11 @@
     <!-- -Dlab.engine=etcd runs the scenarios on the real etcd alone, -Dthorough (as in CI) or
          -Doracle.skip=false on both; -Dlab.driver=netns in network namespaces (as root), docker in
          containers, vagrant in the machines that are up; -Dlab.timeoutFactor=6 waits so many times
-         longer where all is slower, -Dlab.parallelism=1 plays one feature at a time;
+         longer where all is slower, -Dlab.parallelism=1 runs one feature at a time;
          -Dlab.tls=true secures the labs. -->
     <lab.engine>turtled</lab.engine>
     <lab.driver>local</lab.driver>
-    <!-- On two cores a third one makes all clusters wait longer, and waiting clusters work too. -->
+    <!-- On two cores a third process slows all clusters, since idle ones also use CPU. -->
     <lab.processes>2</lab.processes>
     <lab.tls>false</lab.tls>
     <skipITs>false</skipITs>
@@ -116,7 +116,7 @@
 
   <build>
     <plugins>
-      <!-- How pages of the manual are read. -->
+      <!-- The parser for the manual's pages. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
@@ -124,9 +124,9 @@
           <argLine>${test.java} ${test.deadline}</argLine>
         </configuration>
       </plugin>
-      <!-- Scenarios raise real clusters, so they run after packaging, several classes at a time. With
-           the real etcd beside our node (a feature tests the promise, not our code) each class has a
-           process of its own, since a process plays on one engine. .ci/manual plays the manual. -->
+      <!-- Scenarios start real clusters, so they run after packaging, several classes at a time.
+           When they also run on etcd, each class gets its own process, since a process uses one
+           engine. .ci/manual tests the manual. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
@@ -209,7 +209,7 @@
         <left.out>None</left.out>
       </properties>
     </profile>
-    <!-- Namespaces, containers and machines exist once: their labs take turns. -->
+    <!-- Namespaces, containers and VMs are shared, so their labs run sequentially. -->
     <profile>
       <id>elsewhere</id>
       <activation>

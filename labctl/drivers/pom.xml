@@ -14,7 +14,7 @@
   <name>Turtle Lab: drivers</name>
 
   <properties>
-    <!-- "-pl labctl -am -Dtest=X" comes by here, where no X is. -->
+    <!-- "-pl labctl -am -Dtest=X" also builds this module, which has no test X. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
   </properties>
 

@@ -14,7 +14,7 @@
   <name>Turtle Lab: the etcdctl-compatible client</name>
 
   <properties>
-    <!-- "-pl labctl -am -Dtest=X" comes by here, where no X is. -->
+    <!-- "-pl labctl -am -Dtest=X" also builds this module, which has no test X. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
   </properties>
 
@@ -85,7 +85,7 @@
 
   <build>
     <plugins>
-      <!-- A real etcd to play with, for labctl's tests. -->
+      <!-- A real etcd fixture for labctl's tests. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
@@ -96,7 +96,7 @@
               <goal>test-jar</goal>
             </goals>
             <configuration>
-              <!-- Others name it, so it is there even where tests are not compiled. -->
+              <!-- Other modules depend on it, so build it even if tests are not compiled. -->
               <skip>false</skip>
             </configuration>
           </execution>
