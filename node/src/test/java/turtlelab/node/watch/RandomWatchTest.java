@@ -19,6 +19,7 @@ class RandomWatchTest {
     @Test
     void everyWatchReceivesItsWholeHistoryExactlyOnceAndInOrder() {
         var random = new Random(23);
+        var all = WatchStreamRequest.Options.ALL;
         var happened = new ArrayList<String>();
         var expected = new HashMap<WatchFixture.Client, Map<Long, WatchStreamRequest.Create>>();
         for (int round = 0; round < 3_000; round++) {
@@ -27,14 +28,14 @@ class RandomWatchTest {
             happened.add(key + "=" + round + "@" + (round + 2));
             if (random.nextInt(10) == 0) {
                 var client = fixture.client();
-                var wishes = new HashMap<Long, WatchStreamRequest.Create>();
+                var requests = new HashMap<Long, WatchStreamRequest.Create>();
                 for (long id = 1; id <= 1 + random.nextInt(5); id++) {
                     var start = 1 + random.nextInt(round + 50);
-                    var request = new WatchStreamRequest.Create(range(random), start, id, all());
-                    wishes.put(id, request);
+                    var request = new WatchStreamRequest.Create(range(random), start, id, all);
+                    requests.put(id, request);
                     client.sends(request);
                 }
-                expected.put(client, wishes);
+                expected.put(client, requests);
             }
             for (var client : expected.keySet()) {
                 if (random.nextInt(20) == 0) {
@@ -48,8 +49,8 @@ class RandomWatchTest {
         expected.keySet().forEach(client -> client.accepts(Integer.MAX_VALUE));
         fixture.run();
         expected.forEach(
-                (client, wishes) ->
-                        wishes.forEach(
+                (client, requests) ->
+                        requests.forEach(
                                 (id, request) ->
                                         assertThat(client.events(id))
                                                 .isEqualTo(expected(happened, request))));

@@ -70,7 +70,7 @@ public final class Reconciler {
         var host = input.nominee(member).orElse(null);
         if (host == null) {
             return ReconcileDecision.hold(
-                    "%s was added manually and is a learner or has not started: promote or remove it"
+                    "%s was added manually and is a learner or is unstarted: promote or remove it"
                             .formatted(input.displayName(member)));
         }
         if (input.volunteer(member).isEmpty()) {
@@ -156,7 +156,7 @@ public final class Reconciler {
                                 successor ->
                                         ReconcileDecision.of(
                                                 transferTo(successor), why + " and is the leader"))
-                        .orElseGet(() -> ReconcileDecision.hold(why + ", but no successor is ready"))
+                        .orElseGet(() -> ReconcileDecision.hold(why + ", but has no successor"))
                 : guarded(step, why, verdict);
     }
 

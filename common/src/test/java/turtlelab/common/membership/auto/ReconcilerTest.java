@@ -195,7 +195,8 @@ class ReconcilerTest {
                     new ReconcileFixture().size(3).members("h1", "h2").silent("h3", State.DEAD);
             var decision = builder.offers("h1", "h3").decide();
             assertThat(decision.step()).isEqualTo(new ReconcileStep.Hold());
-            assertThat(decision.why()).startsWith("h2 has deregistered, but the quorum guard refuses");
+            assertThat(decision.why())
+                    .startsWith("h2 has deregistered, but the quorum guard refuses");
         }
 
         @Test
