@@ -86,7 +86,9 @@ class KubernetesIT {
         assertThat(
                         raw(
                                 MAPS
-                                        + "?watch=1&timeoutSeconds=3&sendInitialEvents=true&allowWatchBookmarks=true&resourceVersionMatch=NotOlderThan"))
+                                        + "?watch=1&timeoutSeconds=3&sendInitialEvents=true"
+                                        + "&allowWatchBookmarks=true"
+                                        + "&resourceVersionMatch=NotOlderThan"))
                 .contains("\"m5\"", "k8s.io/initial-events-end");
         lab.script("kubectl create namespace other");
         assertThat(raw(MAPS)).contains("\"m5\"").doesNotContain("\"m3\"");

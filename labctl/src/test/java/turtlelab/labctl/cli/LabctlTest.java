@@ -318,7 +318,7 @@ class LabctlTest {
             if (!verb.equals("help")) {
                 assertThat(help.out()).as(verb).contains("\n  labctl " + verb);
             }
-            if (!List.of("help", "ctl").contains(verb)) { // ctl has etcdctl's own help
+            if (!List.of("help", "ctl", "etcdutl").contains(verb)) { // they have their own help
                 assertThat(labctl(verb, "--help").out()).isEqualTo(help.out());
             }
         }

@@ -88,7 +88,7 @@ public final class JwtSignMethod {
                     publicKey.map(Pem::publicKey).orElseGet(() -> Pem.derivePublicKey(file)));
         } catch (JOSEException | IllegalArgumentException e) {
             throw new TlsFileException(
-                    "auth: invalid auth options: %s must be a key for %s, and pub-key its public key"
+                    "auth: invalid auth options: %s must be a key for %s, and pub-key match it"
                             .formatted(file, name),
                     e);
         }
@@ -117,7 +117,8 @@ public final class JwtSignMethod {
                             && token.verify(verifier)
                     ? Optional.of(token.getPayload().toString())
                     : Optional.empty();
-        } catch (ParseException | JOSEException _) {
+        } catch (ParseException | JOSEException | RuntimeException _) {
+            // The parser throws unchecked exceptions too, as for a header that is JSON's null.
             return Optional.empty();
         }
     }

@@ -14,7 +14,8 @@ public final class ResponseLimitLog {
     public static EtcdError note(String call, EtcdError error) {
         if (error == EtcdError.ANSWER_TOO_LARGE || error == EtcdError.ANSWERS_CROWDED) {
             LOG.warn(
-                    "%s was refused: one response may hold %d MiB in memory, and all together %d MiB; raise TURTLED_HEAP (`heap:` in lab.yaml)"
+                    ("%s was refused: one response may hold %d MiB in memory, and all together"
+                                    + " %d MiB; raise TURTLED_HEAP (`heap:` in lab.yaml)")
                             .formatted(
                                     call,
                                     HeapShares.MAX_RESPONSE >> 20,

@@ -93,7 +93,7 @@ final class TurtledProcessTest {
         try (var version = TurtledProcess.start(directory.resolve("v"), none, List.of("version"));
                 var help = TurtledProcess.start(directory.resolve("h"), none, List.of("help"))) {
             assertThat(version.exitWithin(20)).isZero();
-            assertThat(version.output()).contains("etcd Version: 3.4.");
+            assertThat(version.output()).contains("etcd Version: 3.5.");
             assertThat(help.exitWithin(20)).isZero();
             assertThat(help.output()).startsWith("Usage:");
         }

@@ -93,8 +93,8 @@ class ArchitectureTest implements LayeringRules {
     }
 
     @Test
-    void onlyTheClientPortKnowsEtcdsMessages() {
-        LAYERS.only(List.of("grpc", "http"), "turtlelab.api..").check(CLASSES);
+    void onlyTheClientPortAndSnapshotsKnowEtcdsMessages() {
+        LAYERS.only(List.of("grpc", "http", "snapshot"), "turtlelab.api..").check(CLASSES);
     }
 
     @Test

@@ -29,7 +29,7 @@ final class TextRules {
     private TextRules() {}
 
     static List<RuleViolation> shortFile(SourceFile source) {
-        var lines = source.lines().stream().filter(it -> !it.startsWith("import ")).count();
+        var lines = source.lines().size();
         if (lines <= MAX_LINES || !(source.isJava() || source.isScript() || source.is("feature")))
             return List.of();
         return List.of(source.violation(MAX_LINES + 1, lines + " lines in one file"));

@@ -26,6 +26,10 @@ class V3ScriptTest {
                     "kv", "txn", "watch", "lease", "queue", "gateway", "upkeep", "members", "cli",
                     "corners", "json", "rare");
 
+    /** The gateway of etcd 3.5 leaves requests of the other two scripts without a response. */
+    private static final List<String> SCRIPTS_FOR_3_5 =
+            SCRIPTS.stream().filter(it -> !List.of("gateway", "json").contains(it)).toList();
+
     @ParameterizedTest
     @FieldSource("SCRIPTS")
     void aWholeNodeAnswersAsEtcdDid(String name, @TempDir Path folder) throws Exception {
@@ -61,7 +65,7 @@ class V3ScriptTest {
 
     /** The files in {@code 3.5} hold each response of etcd 3.5 that is neither ours nor 3.4's. */
     @ParameterizedTest
-    @FieldSource("SCRIPTS")
+    @FieldSource("SCRIPTS_FOR_3_5")
     void etcd35DiffersOnlyAsRecorded(String name, @TempDir Path folder) throws Exception {
         var program = RealComponents.etcd35().resolve("etcd");
         var script = OracleScript.parse(read(name));

@@ -28,7 +28,10 @@ class EtcdErrorTest {
             NOT_FOUND etcdserver: member not found
             RESOURCE_EXHAUSTED etcdserver: mvcc: database space exceeded
             RESOURCE_EXHAUSTED etcdserver: too many requests
-            RESOURCE_EXHAUSTED etcdserver: response too large; request less (writes were applied)
+            RESOURCE_EXHAUSTED etcdserver: response too large; request less, or raise the heap\
+             (any writes were applied)
+            UNIMPLEMENTED etcdserver: turtled has one version; practise downgrades on real etcd
+            UNIMPLEMENTED etcdserver: RangeStream supports no sorting or revision filters
             FAILED_PRECONDITION etcdserver: lease already exists
             FAILED_PRECONDITION etcdserver: member ID already exist
             FAILED_PRECONDITION etcdserver: Peer URLs already exists

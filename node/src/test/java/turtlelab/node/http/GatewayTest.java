@@ -117,7 +117,7 @@ class GatewayTest {
         var hash = post("/v3/maintenance/hashkv", "{\"revision\":3}").body();
         assertThat(hash).containsPattern("\"hash\":\\d+,\"compact_revision\":\"2\"");
         assertThat(post("/v3/maintenance/hashkv", "{}").body()).isEqualTo(hash);
-        assertThat(post("/v3/maintenance/hashkv", "{\"revision\":2}").body()).contains("compacted");
+        assertThat(post("/v3/maintenance/hashkv", "{\"revision\":1}").body()).contains("compacted");
         assertThat(post("/v3/maintenance/hashkv", "{\"revision\":4}").body()).contains("future");
         assertThat(post("/v3/maintenance/hash", "{}").body()).containsPattern("\"hash\":\\d+}");
         assertThat(post("/v3/maintenance/defragment", "{}").body()).isEqualTo("{}");

@@ -79,8 +79,9 @@ class HttpApiTest {
     void theVersionNamesTheApiTheClusterAndOurOwn() throws Exception {
         assertThat(get("/version").body())
                 .isEqualTo(
-                        "{\"etcdserver\":\"3.5.30\",\"etcdcluster\":\"3.5.0\",\"storage\":\"3.5.0\","
-                            + "\"turtled\":\"0.0.1-test\"}");
+                        "{\"etcdserver\":\"3.5.30\",\"etcdcluster\":\"3.5.0\","
+                                + "\"storage\":\"3.5.0\","
+                                + "\"turtled\":\"0.0.1-test\"}");
     }
 
     @Test

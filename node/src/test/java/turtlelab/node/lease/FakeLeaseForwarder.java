@@ -1,6 +1,5 @@
 package turtlelab.node.lease;
 
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -57,7 +57,7 @@ final class StreamPressureTest {
     private static final Pattern SNAPSHOT_LINE =
             Pattern.compile(
                     "\\{\"result\":\\{(?:\"remaining_bytes\":\"([0-9]+)\",)?"
-                            + "\"blob\":\"([A-Za-z0-9+/=]+)\"}}");
+                            + "\"blob\":\"([A-Za-z0-9+/=]+)\",\"version\":\"3.5.0\"}}");
 
     @TempDir private static Path directory;
     private static InProcessNode node;

@@ -84,8 +84,7 @@ class ReconcilerTest {
         void isWithdrawnAndPenalisedWhenItDoesNotStartInTime() {
             var decision = builder.nominated("h2").learner("h2", false, false).decide();
             assertThat(DecisionLogEntry.describe(decision.step())).isEqualTo("withdraw h2");
-            assertThat(decision.why())
-                    .isEqualTo("h2 was nominated but not promoted in time");
+            assertThat(decision.why()).isEqualTo("h2 was nominated but not promoted in time");
             assertThat(((ReconcileStep.Remove) decision.step()).cause().isFailure()).isTrue();
         }
 
@@ -162,8 +161,7 @@ class ReconcilerTest {
                             .members("h1", "h2", "h3")
                             .offers("h1", "h2", "h4");
             assertThat(builder.stableFor(Duration.ofMillis(400)).decide().why())
-                    .isEqualTo(
-                            "h3 has deregistered; waiting to confirm the others are healthy");
+                    .isEqualTo("h3 has deregistered; waiting to confirm the others are healthy");
         }
 
         @Test

@@ -35,7 +35,9 @@ record KubeProcess(String name, Path home) {
                         () ->
                                 new LabException(
                                         LabException.Kind.CONFIGURATION,
-                                        "no %s on the PATH: get it (for Linux only) from https://kubernetes.io/releases/download/, or from conda-forge's package kubernetes-server"
+                                        ("no %s on the PATH: get it (for Linux only) from"
+                                             + " https://kubernetes.io/releases/download/, or from"
+                                             + " conda-forge's package kubernetes-server")
                                                 .formatted(name)));
     }
 

@@ -60,7 +60,8 @@ final class ProbedLab implements AutoCloseable {
                         System.getProperty("java.class.path"),
                         LinkProbe.class.getName());
         Files.writeString(
-                folder.resolve("bin/etcd"), "#!/bin/sh\nexec " + probe.commandLine() + "\n");
+                folder.resolve("bin/etcd"),
+                TestLabs.FAKE_ETCD + "exec " + probe.commandLine() + "\n");
         var state = new LabFolder(folder.resolve(".lab"));
         live =
                 new LiveLab(

@@ -33,7 +33,6 @@ class RelocationNoticeTest {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
     private static final String DAEMON =
             """
-            #!/bin/sh
             mkdir -p "$ETCD_DATA_DIR"
             echo started >>"$ETCD_DATA_DIR/keys"
             exec sleep 300
@@ -60,7 +59,7 @@ class RelocationNoticeTest {
     private LiveLab open(Path where) throws IOException {
         var state = new LabFolder(where.resolve(".lab"));
         var hostContext = TestLabs.surroundings(folder);
-        Files.writeString(folder.resolve("bin/etcd"), DAEMON);
+        Files.writeString(folder.resolve("bin/etcd"), TestLabs.FAKE_ETCD + DAEMON);
         var driver = new LocalDriver(state.path());
         var opened =
                 new LiveLab(TestLabs.threeTurtles(123).withNodes(1), state, driver, hostContext);

@@ -37,7 +37,7 @@ final class ConfigFileTest {
                 .endsWith(",TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384");
         assertThat(settings.warnings())
                 .filteredOn(it -> !it.endsWith("it has no effect"))
-                .containsExactly(file() + ":43: unrecognized key self-signed-cert-validity");
+                .isEmpty();
     }
 
     @ParameterizedTest

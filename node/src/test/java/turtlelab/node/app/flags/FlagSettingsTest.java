@@ -107,9 +107,10 @@ final class FlagSettingsTest {
 
     @Test
     void aFlagWithoutEffectIsAWarningOnlyWhenItIsSet() throws Exception {
-        assertThat(settings(List.of("--logger=zap"), Map.of()).warnings())
-                .containsExactly("--logger is known but not supported: it has no effect");
-        assertThat(settings(List.of("--logger=capnslog"), Map.of()).warnings()).isEmpty();
+        assertThat(settings(List.of("--backend-batch-limit=5"), Map.of()).warnings())
+                .containsExactly(
+                        "--backend-batch-limit is known but not supported: it has no effect");
+        assertThat(settings(List.of("--backend-batch-limit=0"), Map.of()).warnings()).isEmpty();
     }
 
     @Test

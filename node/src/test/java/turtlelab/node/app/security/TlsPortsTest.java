@@ -124,7 +124,7 @@ class TlsPortsTest {
         assertThat(metrics.get("/metrics")).contains("etcd_debugging_auth_revision");
         assertThat(metrics.get("/v2/keys")).contains("404");
         assertThatThrownBy(() -> good.at("http://" + node.host() + ":2381").get("/health"))
-                .isInstanceOf(SocketException.class);
+                .isInstanceOf(IOException.class);
     }
 
     @Test

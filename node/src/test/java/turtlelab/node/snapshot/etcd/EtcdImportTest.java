@@ -74,8 +74,8 @@ class EtcdImportTest {
         assertThatThrownBy(
                         () ->
                                 in(EtcdBucket.META)
-                                        .entry(EtcdBucket.STORAGE_VERSION, Bytes.utf8("3.7.0")))
-                .hasMessageContaining("etcd 3.7.0");
+                                        .entry(EtcdBucket.STORAGE_VERSION, Bytes.utf8("3.8.0")))
+                .hasMessageContaining("etcd 3.8.0");
     }
 
     @Test
