@@ -27,7 +27,7 @@ class V3ScriptTest {
                     "corners", "json", "rare");
 
     /** The gateway of etcd 3.5 leaves requests of the other two scripts without a response. */
-    private static final List<String> SCRIPTS_FOR_3_5 =
+    static final List<String> SCRIPTS_FOR_3_5 =
             SCRIPTS.stream().filter(it -> !List.of("gateway", "json").contains(it)).toList();
 
     @ParameterizedTest

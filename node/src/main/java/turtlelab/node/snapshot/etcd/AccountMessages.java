@@ -1,5 +1,8 @@
 package turtlelab.node.snapshot.etcd;
 
+import static turtlelab.api.Permission.Type.READ;
+import static turtlelab.api.Permission.Type.READWRITE;
+import static turtlelab.api.Permission.Type.WRITE;
 import static turtlelab.node.snapshot.etcd.ProtoValue.bytes;
 import static turtlelab.node.snapshot.etcd.ProtoValue.field;
 
@@ -7,7 +10,6 @@ import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.List;
 import java.util.regex.Pattern;
-import turtlelab.api.Permission.Type;
 import turtlelab.api.Role;
 import turtlelab.api.User;
 import turtlelab.api.UserAddOptions;
@@ -40,10 +42,7 @@ final class AccountMessages {
         for (var it : permissions) {
             if (it.reads() || it.writes()) {
                 role.addKeyPermissionBuilder()
-                        .setPermType(
-                                it.writes()
-                                        ? (it.reads() ? Type.READWRITE : Type.WRITE)
-                                        : Type.READ)
+                        .setPermType(it.writes() ? (it.reads() ? READWRITE : WRITE) : READ)
                         .setKey(field(it.range().key()))
                         .setRangeEnd(field(it.range().end()));
             }
@@ -72,8 +71,8 @@ final class AccountMessages {
         var type = stored.getPermType();
         return new Permission(
                 new KeyRange(bytes(stored.getKey()), bytes(stored.getRangeEnd())),
-                type == Type.READ || type == Type.READWRITE,
-                type == Type.WRITE || type == Type.READWRITE);
+                type == READ || type == READWRITE,
+                type == WRITE || type == READWRITE);
     }
 
     /** Names are stored as strings, so two that are not valid UTF-8 could collide. */
