@@ -5,17 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.lab.preflight.Diagnostic;
 
 /** A runner of all read-only checks of a lab and its machine. */
-public record Doctor(LiveLab lab, ProgramLocator programLocator, Map<String, String> environment) {
+public record Doctor(LiveLab lab, Map<String, String> environment) {
 
     /** Returns the findings in the order of the checks. */
     public List<Diagnostic> examine() {
         var findings = new ArrayList<Diagnostic>();
         findings.addAll(new MachineChecks(lab).findings());
-        findings.addAll(new ProgramChecks(lab, programLocator).findings());
+        findings.addAll(new ProgramChecks(lab).findings());
         findings.addAll(new DriverChecks(lab, environment).findings());
         findings.addAll(new VmChecks(lab, environment, Path.of("/")).findings());
         findings.addAll(new CertificateChecks(lab).findings());

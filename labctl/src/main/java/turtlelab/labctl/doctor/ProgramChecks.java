@@ -4,11 +4,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.lab.preflight.Diagnostic;
 
 /** Doctor checks that the engine and the optional etcd tools are installed. */
-record ProgramChecks(LiveLab lab, ProgramLocator programLocator) {
+record ProgramChecks(LiveLab lab) {
 
     List<Diagnostic> findings() {
         return List.of(daemon(), etcd(), etcdctl());
@@ -27,7 +26,7 @@ record ProgramChecks(LiveLab lab, ProgramLocator programLocator) {
                     "engine %s: %s"
                             .formatted(
                                     engine,
-                                    chosen.isEmpty() ? programLocator.daemon(engine) : chosen));
+                                    chosen.isEmpty() ? lab.programs().daemon(engine) : chosen));
         } catch (LabException e) {
             return Diagnostic.problem(
                     "engine %s cannot run".formatted(engine), String.valueOf(e.getMessage()));
@@ -35,7 +34,7 @@ record ProgramChecks(LiveLab lab, ProgramLocator programLocator) {
     }
 
     private Diagnostic etcd() {
-        return programLocator
+        return lab.programs()
                 .onPath("etcd")
                 .map(path -> Diagnostic.ok("etcd for comparison: " + path))
                 .orElseGet(
@@ -46,7 +45,7 @@ record ProgramChecks(LiveLab lab, ProgramLocator programLocator) {
     }
 
     private Diagnostic etcdctl() {
-        return programLocator
+        return lab.programs()
                 .onPath("etcdctl")
                 .map(path -> Diagnostic.ok("etcdctl: " + path))
                 .orElseGet(

@@ -11,10 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.base.Clock;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.Lab;
+import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.lab.preflight.Diagnostic;
 
@@ -23,9 +26,9 @@ class DoctorTest {
     @TempDir Path folder;
 
     private List<Diagnostic> examine(Lab lab, ProgramLocator programLocator) {
-        return new Doctor(
-                        TestLabs.live(lab, new RecordingDriver(), folder), programLocator, Map.of())
-                .examine();
+        var host = new LiveLab.HostContext(programLocator, Clock.SYSTEM);
+        var state = new LabFolder(folder.resolve(LabFolder.NAME));
+        return new Doctor(new LiveLab(lab, state, new RecordingDriver(), host), Map.of()).examine();
     }
 
     private ProgramLocator withEtcd() {

@@ -38,9 +38,7 @@ public final class DoctorCommand implements Callable<Integer> {
     public Integer call() {
         var session = options.session();
         var lab = options.planned(count.value());
-        var findings =
-                new Doctor(lab, session.context().programLocator(), session.environment())
-                        .examine();
+        var findings = new Doctor(lab, session.environment()).examine();
         long problems = findings.stream().filter(Diagnostic::isProblem).count();
         var out = session.streams().out();
         if (json) {

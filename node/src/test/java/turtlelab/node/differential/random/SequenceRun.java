@@ -19,6 +19,9 @@ final class SequenceRun implements AutoCloseable {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
+    private static final Pattern START_REVISION = Pattern.compile("start_revision: (\\d+)");
+    private static final String FILLER = "key: \"ab\" value: \"filler\"";
+
     private final ComparedServer etcd;
     private final ComparedServer turtled;
     private final String folder;
@@ -113,8 +116,22 @@ final class SequenceRun implements AutoCloseable {
         etcdsStream.send(body);
         turtledsStream.send(body);
         // etcd syncs watchers ten times a second; a compaction before that would cancel the watch.
-        return watchEventsMatch()
+        return reachStartRevision(body)
+                && watchEventsMatch()
                 && (!body.contains("start_revision") || eventually(etcd::hasCaughtUp));
+    }
+
+    /** Like etcd 3.5, turtled reports no progress before that, and the comparison needs it. */
+    private boolean reachStartRevision(String watch) throws Exception {
+        var start = START_REVISION.matcher(watch);
+        long first = start.find() ? Long.parseLong(start.group(1)) : 0;
+        while (turtled.revision() < first - 1) {
+            lines.add("KV/Put " + FILLER);
+            if (!call("KV/Put", FILLER)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private boolean watchEventsMatch() throws Exception {
