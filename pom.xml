@@ -20,6 +20,7 @@
     <module>labctl/classroom</module>
     <module>labctl/drivers</module>
     <module>labctl/etcdctl</module>
+    <module>labctl/junit</module>
     <module>labctl</module>
     <module>features</module>
   </modules>
@@ -293,6 +294,11 @@
       <dependency>
         <groupId>net.serenity-bdd</groupId>
         <artifactId>serenity-cucumber</artifactId>
+        <version>${serenity.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.serenity-bdd</groupId>
+        <artifactId>serenity-reports</artifactId>
         <version>${serenity.version}</version>
       </dependency>
       <!-- serenity-cucumber needs org.junit.runners for Scenario Outlines. -->

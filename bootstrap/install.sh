@@ -70,6 +70,7 @@ from_archive() {
 by_archives() {
     from_archive turtled
     from_archive labctl
+    if brings 'turtlelab-test-*.tar.gz'; then from_archive turtlelab-test; fi
     register
 }
 
@@ -135,7 +136,7 @@ close_ports() {
 
 remove() { # PROGRAM
     if [ -e "/usr/lib/$1.installed" ]; then
-        "remove_$1"
+        [ "$1" = turtlelab-test ] || "remove_$1"
         rm -rf "/usr/lib/${1:?}" "/usr/lib/$1.installed" "/usr/bin/${1:?}" "/usr/share/doc/$1"
         rmdir --parents --ignore-fail-on-non-empty /usr/share/doc
     elif command -v rpm >/dev/null && rpm --quiet -q "$1"; then
@@ -170,6 +171,7 @@ remove_turtled() {
 
 uninstall() {
     close_ports
+    if [ -d /usr/lib/turtlelab-test ]; then remove turtlelab-test; fi
     remove labctl
     remove turtled
     if [ -d /etc/turtled ]; then rmdir --ignore-fail-on-non-empty /etc/turtled; fi

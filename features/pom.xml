@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>features</artifactId>
-  <name>Turtle Lab: acceptance scenarios</name>
+  <name>Turtle Lab: the step library, labctl test, and the acceptance tests</name>
 
   <properties>
     <!-- -Dlab.engine=etcd runs the scenarios on the real etcd alone, -Dthorough (as in CI) or
@@ -34,6 +34,11 @@
     <dependency>
       <groupId>org.turtlelab</groupId>
       <artifactId>labctl</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.turtlelab</groupId>
+      <artifactId>turtlelab-junit</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
     <!-- Only so that it is built first: tests know the node as a program. -->
@@ -59,22 +64,22 @@
     <dependency>
       <groupId>net.serenity-bdd</groupId>
       <artifactId>serenity-core</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>net.serenity-bdd</groupId>
       <artifactId>serenity-screenplay</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>net.serenity-bdd</groupId>
       <artifactId>serenity-cucumber</artifactId>
-      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>net.serenity-bdd</groupId>
+      <artifactId>serenity-reports</artifactId>
     </dependency>
     <dependency>
       <groupId>io.cucumber</groupId>
       <artifactId>cucumber-java</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.cucumber</groupId>
@@ -94,7 +99,6 @@
     <dependency>
       <groupId>junit</groupId>
       <artifactId>junit</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.assertj</groupId>
@@ -102,9 +106,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>com.tngtech.archunit</groupId>
+      <artifactId>archunit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.turtlelab</groupId>
@@ -116,7 +124,29 @@
 
   <build>
     <plugins>
-      <!-- The parser for the manual's pages. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <configuration>
+          <outputFile>${project.build.directory}/turtlelab-test.jar</outputFile>
+          <!-- Serenity's support for browsers and PDF, which no step of the library uses. -->
+          <artifactSet>
+            <excludes>
+              <exclude>com.ibm.icu:*</exclude>
+              <exclude>com.openhtmltopdf:*</exclude>
+              <exclude>de.rototor.pdfbox:*</exclude>
+              <exclude>net.java.dev.jna:*</exclude>
+              <exclude>org.apache.pdfbox:*</exclude>
+              <exclude>org.seleniumhq.selenium:selenium-devtools-*</exclude>
+              <exclude>org.seleniumhq.selenium:selenium-manager</exclude>
+            </excludes>
+          </artifactSet>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>

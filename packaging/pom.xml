@@ -33,6 +33,11 @@
       <groupId>org.turtlelab</groupId>
       <artifactId>labctl</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.turtlelab</groupId>
+      <artifactId>features</artifactId>
+      <version>${project.version}</version>
+    </dependency>
   </dependencies>
 
   <build>
@@ -57,6 +62,11 @@
                 <exec executable="${project.basedir}/assemble" failonerror="true">
                   <env key="RELEASE_TIME" value="${project.build.outputTimestamp}"/>
                   <arg line="labctl labctl turtlelab.labctl.aot.LabctlAotTraining config turtle1 --lab ../../../lab.yaml"/>
+                </exec>
+                <exec executable="${project.basedir}/assemble" failonerror="true">
+                  <env key="RELEASE_TIME" value="${project.build.outputTimestamp}"/>
+                  <env key="RELEASE" value="${project.version}"/>
+                  <arg line="turtlelab-test features turtlelab.features.runner.RunnerAotTraining test --dry-run"/>
                 </exec>
               </target>
             </configuration>
@@ -188,6 +198,36 @@
               </beforeRemoval>
             </configuration>
           </execution>
+          <execution>
+            <id>turtlelab-test</id>
+            <phase>package</phase>
+            <goals>
+              <goal>rpm</goal>
+            </goals>
+            <configuration>
+              <packageName>turtlelab-test</packageName>
+              <summary>Gherkin acceptance tests on lab clusters</summary>
+              <entries>
+                <entry>
+                  <name>/usr/lib/turtlelab-test</name>
+                  <directory>true</directory>
+                  <mode>0755</mode>
+                </entry>
+                <entry>
+                  <name>/usr/lib/turtlelab-test</name>
+                  <collect>
+                    <from>${project.build.directory}/turtlelab-test</from>
+                    <directories>true</directories>
+                    <symbolicLinks>true</symbolicLinks>
+                  </collect>
+                  <ruleset>programs</ruleset>
+                </entry>
+              </entries>
+              <requires>
+                <require><name>labctl</name><version>${rpm.version}</version><operator>eq</operator></require>
+              </requires>
+            </configuration>
+          </execution>
         </executions>
         <configuration>
           <attach>false</attach>
@@ -260,6 +300,34 @@
                   <when>
                     <type>file</type>
                     <prefix>/usr/lib/labctl/runtime/lib/jspawnhelper</prefix>
+                  </when>
+                  <mode>0755</mode>
+                </rule>
+                <rule>
+                  <when>
+                    <type>file</type>
+                    <prefix>/usr/lib/turtlelab-test/bin/turtlelab-test</prefix>
+                  </when>
+                  <mode>0755</mode>
+                </rule>
+                <rule>
+                  <when>
+                    <type>file</type>
+                    <prefix>/usr/lib/turtlelab-test/runtime/bin/</prefix>
+                  </when>
+                  <mode>0755</mode>
+                </rule>
+                <rule>
+                  <when>
+                    <type>file</type>
+                    <prefix>/usr/lib/turtlelab-test/runtime/lib/jspawnhelper</prefix>
+                  </when>
+                  <mode>0755</mode>
+                </rule>
+                <rule>
+                  <when>
+                    <type>file</type>
+                    <prefix>/usr/lib/turtlelab-test/share/examples/fencing/deposit-</prefix>
                   </when>
                   <mode>0755</mode>
                 </rule>

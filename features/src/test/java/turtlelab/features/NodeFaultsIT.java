@@ -22,7 +22,7 @@ import turtlelab.common.base.Deadline;
 import turtlelab.common.base.Json;
 import turtlelab.common.base.ThoroughMode;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.features.fixture.ScenarioTimeouts;
+import turtlelab.features.base.ScenarioTimeouts;
 import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.lab.Engine;

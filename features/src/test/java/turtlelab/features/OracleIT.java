@@ -2,7 +2,7 @@ package turtlelab.features;
 
 import org.junit.platform.suite.api.BeforeSuite;
 import org.junit.platform.suite.api.Suite;
-import turtlelab.features.fixture.ScenarioHooks;
+import turtlelab.features.fixture.MavenRunHooks;
 
 /**
  * A second run of all scenarios against real etcd, in a parallel process, which shows that they
@@ -16,9 +16,9 @@ public class OracleIT extends AcceptanceIT {
     @BeforeSuite
     static void onTheRealEtcd() {
         if (Boolean.getBoolean("oracle.skip")) {
-            System.setProperty(ScenarioHooks.SKIP_REASON, "oracle.skip is set");
+            System.setProperty(MavenRunHooks.SKIP_REASON, "oracle.skip is set");
         } else if (System.getProperty("lab.engine", "").equals("etcd")) {
-            System.setProperty(ScenarioHooks.SKIP_REASON, "all scenarios run on etcd already");
+            System.setProperty(MavenRunHooks.SKIP_REASON, "all scenarios run on etcd already");
         }
         System.setProperty("lab.engine", "etcd");
         System.setProperty(REPORT, System.getProperty(REPORT, "target/site/serenity") + "-etcd");

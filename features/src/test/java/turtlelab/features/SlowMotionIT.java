@@ -36,7 +36,7 @@ import turtlelab.common.base.Deadline;
 import turtlelab.common.base.ThoroughMode;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.features.fixture.ScenarioTimeouts;
+import turtlelab.features.base.ScenarioTimeouts;
 import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.daemon.RelayControlClient;
 import turtlelab.labctl.fault.model.FaultSpec;

@@ -14,7 +14,7 @@ import org.openqa.selenium.WebElement;
 import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.remote.RemoteWebDriver;
 import org.openqa.selenium.support.ui.FluentWait;
-import turtlelab.features.fixture.ScenarioTimeouts;
+import turtlelab.features.base.ScenarioTimeouts;
 
 /** The page object of the view. Nodes are read by their accessibility labels. */
 record ViewPage(RemoteWebDriver driver) {

@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.openqa.selenium.io.FileHandler;
 import org.openqa.selenium.support.ui.FluentWait;
+import turtlelab.features.base.ScenarioTimeouts;
 import turtlelab.features.fixture.BuiltPrograms;
-import turtlelab.features.fixture.ScenarioTimeouts;
 import turtlelab.labctl.lab.ProgramLocator;
 
 /** A lab on its own seat and its {@code labctl view}, both driven through the command line. */

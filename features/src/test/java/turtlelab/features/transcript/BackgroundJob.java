@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
-import turtlelab.features.fixture.ScenarioTimeouts;
+import turtlelab.features.base.ScenarioTimeouts;
 
 /**
  * A background shell command. Its output goes to a file so that it does not mix with that of other

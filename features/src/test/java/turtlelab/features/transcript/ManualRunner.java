@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import turtlelab.features.fixture.ScenarioTimeouts;
+import turtlelab.features.base.ScenarioTimeouts;
 import turtlelab.features.transcript.ManualPage.Exchange;
 
 /**

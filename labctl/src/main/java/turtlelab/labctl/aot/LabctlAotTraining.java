@@ -50,7 +50,8 @@ public final class LabctlAotTraining {
         System.exit(exit); // threads of libraries may still be running
     }
 
-    static void train(Path folder) throws IOException, InterruptedException {
+    /** Runs the commands in this folder. */
+    public static void train(Path folder) throws IOException, InterruptedException {
         var training = new LabctlAotTraining(folder);
         training.run("init", "config turtle1", "help up", "certs create", "certs show");
         training.run("view --no-open --port 0 --for 300ms");

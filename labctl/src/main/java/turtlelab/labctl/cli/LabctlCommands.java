@@ -36,11 +36,13 @@ import turtlelab.labctl.cli.lifecycle.RestartCommand;
 import turtlelab.labctl.cli.lifecycle.StartCommand;
 import turtlelab.labctl.cli.lifecycle.StatusCommand;
 import turtlelab.labctl.cli.lifecycle.StopCommand;
+import turtlelab.labctl.cli.lifecycle.TemporaryCommand;
 import turtlelab.labctl.cli.lifecycle.UpCommand;
 import turtlelab.labctl.cli.membership.JoinCommand;
 import turtlelab.labctl.cli.membership.QuorumCommand;
 import turtlelab.labctl.cli.membership.WhatIfCommand;
 import turtlelab.labctl.cli.room.RoomCommand;
+import turtlelab.labctl.cli.test.TestCommand;
 import turtlelab.labctl.cli.time.TimeCommand;
 import turtlelab.labctl.cli.view.ViewCommand;
 
@@ -57,7 +59,8 @@ final class LabctlCommands {
                             StartCommand.class,
                             StopCommand.class,
                             RestartCommand.class,
-                            DownCommand.class),
+                            DownCommand.class,
+                            TemporaryCommand.class),
                     group(
                             "Inspect",
                             StatusCommand.class,
@@ -80,7 +83,12 @@ final class LabctlCommands {
                             ResumeCommand.class,
                             FaultCommand.class,
                             TimeCommand.class),
-                    group("Measure", CheckCommand.class, BenchCommand.class, CompareCommand.class),
+                    group(
+                            "Test and measure",
+                            TestCommand.class,
+                            CheckCommand.class,
+                            BenchCommand.class,
+                            CompareCommand.class),
                     group(
                             "Membership",
                             AddCommand.class,

@@ -3,7 +3,6 @@ package turtlelab.labctl.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -46,21 +45,6 @@ public final class KeyValueClient {
                         "serializable",
                         consistency == Consistency.SERIALIZABLE),
                 KeyValueClient::firstValue);
-    }
-
-    /** Gets all keys with their values, by one linearizable read. */
-    public NodeResult<Map<String, String>> getAll() {
-        var all = encoded("\0");
-        return node.call(
-                "/v3/kv/range", Map.of("key", all, "range_end", all), KeyValueClient::pairs);
-    }
-
-    private static Map<String, String> pairs(JsonNode response) {
-        var pairs = new HashMap<String, String>();
-        for (var pair : response.path("kvs")) {
-            pairs.put(decoded(pair.path("key").asText()), decoded(pair.path("value").asText()));
-        }
-        return pairs;
     }
 
     private static Optional<String> firstValue(JsonNode response) {

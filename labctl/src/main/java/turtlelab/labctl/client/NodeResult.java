@@ -1,6 +1,7 @@
 package turtlelab.labctl.client;
 
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The result of a request to a node: a value, or the reason why there is none. */
 public sealed interface NodeResult<T> {
@@ -10,6 +11,14 @@ public sealed interface NodeResult<T> {
 
     /** No response, or an unusable one; the reason is a phrase for the user. */
     record Failure<T>(String reason) implements NodeResult<T> {}
+
+    /** The same outcome with a converted value. */
+    default <R> NodeResult<R> map(Function<T, R> function) {
+        return switch (this) {
+            case Success<T>(var value) -> new Success<>(function.apply(value));
+            case Failure<T>(var reason) -> new Failure<>(reason);
+        };
+    }
 
     /** The value, if the request succeeded. */
     default Optional<T> toOptional() {

@@ -21,6 +21,9 @@ public final class ProgramLocator {
     /** The path of turtled in a checkout, which also identifies a checkout. */
     private static final Path TURTLED = Path.of("node", "bin", "turtled");
 
+    private static final List<String> INSTALLED_JARS =
+            List.of("labctl/lib/labctl.jar", "turtlelab-test/lib/turtlelab-test.jar");
+
     private final Optional<Path> home;
     private final List<Path> path;
     private final Map<Path, EtcdBinary> inspected = new ConcurrentHashMap<>();
@@ -47,8 +50,23 @@ public final class ProgramLocator {
     /** The folder {@code usr/lib/labctl}, if labctl runs from a package or an unpacked archive. */
     public static Optional<Path> installation() {
         return Optional.of(Path.of(System.getProperty("java.class.path", "")).toAbsolutePath())
-                .filter(jar -> jar.endsWith("labctl/lib/labctl.jar"))
-                .map(jar -> jar.resolve("../..").normalize());
+                .filter(jar -> INSTALLED_JARS.stream().anyMatch(jar::endsWith))
+                .map(jar -> jar.resolve("../../../labctl").normalize());
+    }
+
+    /** The folder with the launchers labctl, etcdctl and etcdutl, in a checkout or installed. */
+    public static Optional<Path> launchers() {
+        return home().map(it -> it.resolve("labctl"))
+                .or(ProgramLocator::installation)
+                .map(it -> it.resolve("bin"));
+    }
+
+    /** The launcher of the labctl that includes Cucumber and Serenity. */
+    public static Optional<Path> testRunner() {
+        return home().map(it -> it.resolve("features"))
+                .or(() -> installation().map(it -> it.resolveSibling("turtlelab-test")))
+                .map(it -> it.resolve("bin/turtlelab-test"))
+                .filter(Files::isExecutable);
     }
 
     /** The project's folder, if labctl runs from one. */

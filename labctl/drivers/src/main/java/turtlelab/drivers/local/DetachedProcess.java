@@ -95,7 +95,7 @@ public final class DetachedProcess {
     }
 
     /** The best available command prefix for detaching a program from our terminal. */
-    private static List<String> detachPrefix() {
+    public static List<String> detachPrefix() {
         return Stream.of(List.of("setsid"), SETSID_IN_PERL, List.of("nohup"))
                 .filter(
                         prefix ->

@@ -1,16 +1,19 @@
 package turtlelab.labctl.cli.support;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.client.Login;
 import turtlelab.common.tls.TlsFiles;
+import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.lab.LiveLab;
 
 /** The etcdctl environment variables for certificates and login, which labctl also reads. */
 public final class ClientVariables {
+    private static final String ENDPOINTS = "ETCDCTL_ENDPOINTS";
     private static final String CACERT = "ETCDCTL_CACERT";
     private static final String CERT = "ETCDCTL_CERT";
     private static final String KEY = "ETCDCTL_KEY";
@@ -31,11 +34,27 @@ public final class ClientVariables {
                 environment.getOrDefault(CACERT, ""));
     }
 
+    /** The variables that connect a client program, and labctl's {@code --lab}, to the lab. */
+    public static Map<String, String> of(LiveLab lab) {
+        var variables = new LinkedHashMap<String, String>();
+        variables.put("LAB_DIR", lab.folder().path().resolveSibling("").toString());
+        var names = lab.lab().nodes().stream().map(NodeSpec::name).toList();
+        variables.put("LAB_NODES", String.join(",", names));
+        variables.put(ENDPOINTS, lab.endpoints());
+        if (lab.lab().tls()) {
+            var files = lab.authority().files(CertSubject.ROOT);
+            variables.put(CACERT, files.caFile());
+            variables.put(CERT, files.certificate());
+            variables.put(KEY, files.key());
+        }
+        return variables;
+    }
+
     /** Shell exports that connect etcdctl to the lab with this certificate. */
     public static List<String> exports(LiveLab lab, CertSubject subject) {
         var files = lab.authority().files(subject);
         return List.of(
-                export("ETCDCTL_ENDPOINTS", lab.endpoints()),
+                export(ENDPOINTS, lab.endpoints()),
                 export(CACERT, files.caFile()),
                 export(CERT, files.certificate()),
                 export(KEY, files.key()));

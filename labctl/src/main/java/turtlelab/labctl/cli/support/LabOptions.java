@@ -2,13 +2,17 @@ package turtlelab.labctl.cli.support;
 
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import turtlelab.drivers.Drivers;
+import turtlelab.drivers.cloud.CloudDriver;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.local.LocalDriver;
 import turtlelab.drivers.vagrant.VagrantDriver;
 import turtlelab.drivers.vagrant.VagrantFolder;
 import turtlelab.labctl.lab.Engine;
@@ -188,6 +192,25 @@ public final class LabOptions {
 
     private boolean hasOtherMachines(Lab lab) {
         return !lab.driver().equals(VagrantDriver.NAME) && location().machines().isPresent();
+    }
+
+    /**
+     * The lab of the file and the options, whether or not one exists here, as the template of a
+     * temporary lab.
+     *
+     * @throws LabException if --driver names machines
+     */
+    public Lab template() {
+        var machines = Set.of(VagrantDriver.NAME, CloudDriver.NAME);
+        if (driver != null && machines.contains(driver)) {
+            throw OptionValues.invalid(
+                    "--driver %s: a temporary lab runs on local, netns or docker"
+                            .formatted(driver));
+        }
+        var lab = location().lab();
+        var own = machines.contains(lab.driver()) ? LocalDriver.NAME : lab.driver();
+        return lab.withDriver(Objects.requireNonNullElse(driver, own))
+                .withEngine(Objects.requireNonNullElse(engine, lab.engine()));
     }
 
     /** Existing machines keep the number and network that they were created with. */

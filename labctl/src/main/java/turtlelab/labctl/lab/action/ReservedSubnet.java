@@ -120,6 +120,19 @@ record ReservedSubnet(String prefix, ServerSocket held) implements AutoCloseable
                 .toList();
     }
 
+    /** These nodes on the subnet. Namespaces and containers get a network of the same number. */
+    List<NodeSpec> adopt(List<NodeSpec> nodes) {
+        var lan = prefix.replace("127.0.", "10.2.");
+        return IntStream.range(0, nodes.size())
+                .mapToObj(
+                        i ->
+                                new NodeSpec(
+                                        nodes.get(i).name(),
+                                        prefix + (FIRST_NODE + i),
+                                        lan + (FIRST_NODE + i)))
+                .toList();
+    }
+
     private static NodeSpec node(String name, String address) {
         return new NodeSpec(name, address, address);
     }

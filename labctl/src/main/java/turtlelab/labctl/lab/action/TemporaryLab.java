@@ -5,7 +5,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import turtlelab.common.base.InParallel;
 import turtlelab.drivers.exec.CtrlCHandler;
+import turtlelab.drivers.exec.FileTree;
+import turtlelab.drivers.local.ExitWatchdog;
+import turtlelab.labctl.lab.ChildJvm;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFolder;
@@ -15,49 +22,66 @@ import turtlelab.labctl.lab.Signal;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
- * A lab beside the user's: processes in a temporary folder, on loopback addresses that no lab has.
- * Closing it removes everything.
+ * A lab beside the user's, in a temporary folder and on addresses that no lab has. It is removed
+ * when it is closed, or else when this process ends.
  */
 public final class TemporaryLab implements AutoCloseable {
 
     /** The name prefix of their temporary directories. */
     public static final String FOLDER_PREFIX = "labctl-spare-";
 
-    private static final String INTERRUPTED =
-            "labctl: interrupted: removing its labs. Ctrl-C again leaves them running; `labctl down"
-                    + " --lab FOLDER/lab.yaml` removes one, its FOLDER is "
-                    + Path.of(System.getProperty("java.io.tmpdir"), FOLDER_PREFIX + "*");
-
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
     private final ReservedSubnet net;
-    private final Path folder;
     private final LiveLab live;
+    private final ExitWatchdog watchdog;
 
-    private TemporaryLab(ReservedSubnet net, Path folder, LiveLab live) {
+    private TemporaryLab(ReservedSubnet net, LiveLab live) {
         this.net = net;
-        this.folder = folder;
         this.live = live;
+        var state = List.of(live.folder().path().toString());
+        this.watchdog = ExitWatchdog.start(ChildJvm.command(TemporaryLab.class.getName(), state));
     }
 
     /**
-     * Allocates a lab without starting it.
+     * Allocates a lab of local processes without starting it.
      *
      * @param heap Java heap of each turtled
      * @param count the number of nodes, which are named after the engine
      */
     public static TemporaryLab open(Engine engine, String heap, int count) {
+        return open(
+                net ->
+                        new Lab(
+                                "local",
+                                engine,
+                                "spare",
+                                heap,
+                                Ports.STANDARD,
+                                "none",
+                                net.nodes(engine.id(), count)));
+    }
+
+    /** Allocates a lab that differs from this one only in its addresses, without starting it. */
+    public static TemporaryLab open(Lab template) {
+        return open(net -> template.withNodes(net.adopt(template.nodes())));
+    }
+
+    private static TemporaryLab open(Function<ReservedSubnet, Lab> plan) {
         var net = ReservedSubnet.reserve();
         try {
-            var nodes = net.nodes(engine.id(), count);
-            var lab = new Lab("local", engine, "spare", heap, Ports.STANDARD, "none", nodes);
-            var folder = Files.createTempDirectory(FOLDER_PREFIX);
-            var state = new LabFolder(folder.resolve(LabFolder.NAME));
-            return new TemporaryLab(net, folder, LiveLab.on(lab, state));
+            var lab = plan.apply(net);
+            var state = Files.createTempDirectory(FOLDER_PREFIX).resolve(LabFolder.NAME);
+            return new TemporaryLab(net, LiveLab.on(lab, new LabFolder(state)));
         } catch (IOException e) {
             net.close();
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Run by the watchdog: removes the lab with this state folder. */
+    public static void main(String[] args) throws InterruptedException {
+        remove(new LabFolder(Path.of(args[0])), Optional.empty());
     }
 
     /** The lab itself. */
@@ -70,29 +94,42 @@ public final class TemporaryLab implements AutoCloseable {
      * must close its labs.
      */
     public static CtrlCHandler closedAtCtrlC(ProgressReporter progress) {
-        return CtrlCHandler.interruptsThisThread(() -> progress.note(INTERRUPTED));
+        return CtrlCHandler.interruptsThisThread(
+                () -> progress.note("labctl: interrupted: removing its labs"));
     }
 
-    /**
-     * Destroys the lab, even if the thread was interrupted. The daemons are killed: the data is not
-     * needed, and in a graceful stop the last one would wait for the others.
-     */
+    /** Destroys the lab, even if the thread was interrupted. */
     @Override
     public void close() {
         boolean interrupted = Thread.interrupted();
         try {
-            live.lab().nodes().forEach(node -> live.signal(node, Signal.KILL));
-            new DownAction(live, ProgressReporter.silent(), STOP_TIMEOUT).run();
-            Files.deleteIfExists(folder);
+            remove(live.folder(), Optional.of(live.lab()));
+            watchdog.close();
         } catch (InterruptedException _) {
             interrupted = true;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         } finally {
             net.close();
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
+        }
+    }
+
+    /**
+     * Prefers the record to the plan, since another labctl may have added nodes. The daemons are
+     * killed: the data is not needed, and in a graceful stop the last would wait for the others.
+     */
+    private static void remove(LabFolder folder, Optional<Lab> planned)
+            throws InterruptedException {
+        var recorded = folder.recorded().or(() -> planned);
+        if (recorded.isPresent()) {
+            var lab = LiveLab.on(recorded.get(), folder);
+            InParallel.forEach(lab.lab().nodes(), node -> lab.signal(node, Signal.KILL));
+            new DownAction(lab, ProgressReporter.silent(), STOP_TIMEOUT).run();
+        }
+        var temporary = folder.path().resolveSibling("");
+        if (String.valueOf(temporary.getFileName()).startsWith(FOLDER_PREFIX)) {
+            FileTree.remove(temporary);
         }
     }
 }

@@ -1,0 +1,145 @@
+package turtlelab.features.abilities;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.serenitybdd.screenplay.Ability;
+import net.serenitybdd.screenplay.Actor;
+import net.serenitybdd.screenplay.HasTeardown;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.features.lab.LabSlot;
+import turtlelab.features.process.RunningEtcdctl;
+import turtlelab.labctl.cert.CertSubject;
+
+/** The Screenplay ability to run labctl's etcdctl, including background commands. */
+public final class UseATerminal implements Ability, HasTeardown {
+
+    private final LabSlot slot;
+    private final UseTheApi api;
+    private final Map<Task, RunningEtcdctl> running = new LinkedHashMap<>();
+    private final List<RunningEtcdctl> started = new ArrayList<>();
+    private String lease = "";
+    private Optional<NodeSpec> first = Optional.empty();
+
+    /** A command that runs until it is stopped. */
+    public enum Task {
+        WATCH,
+        KEEPALIVE,
+        LOCK
+    }
+
+    /** Creates the ability; its commands use the login of the same actor's API. */
+    public UseATerminal(LabSlot slot, UseTheApi api) {
+        this.api = api;
+        this.slot = slot;
+    }
+
+    public static UseATerminal as(Actor actor) {
+        return actor.abilityTo(UseATerminal.class);
+    }
+
+    /**
+     * Runs a command that must succeed.
+     *
+     * @throws AssertionError if it fails
+     */
+    public String run(String... args) {
+        return run(connectionFlags(), args);
+    }
+
+    /** The same at one node. */
+    public String runAt(NodeSpec turtle, String... args) {
+        return run(connectionFlags(List.of(turtle)), args);
+    }
+
+    private static String run(List<String> flags, String... args) {
+        var runningEtcdctl = RunningEtcdctl.inProcess(flags, args);
+        return runningEtcdctl
+                .result()
+                .orElseThrow(
+                        () ->
+                                new AssertionError(
+                                        String.join(" ", args) + ": " + runningEtcdctl.output()));
+    }
+
+    /** Makes later commands try this node first. */
+    public void prefer(NodeSpec turtle) {
+        first = Optional.of(slot.lab().live().lab().node(turtle.name()));
+    }
+
+    /** Starts a background command. */
+    public void begin(Task task, String... args) {
+        replace(task, RunningEtcdctl.inProcess(connectionFlags(), args));
+    }
+
+    /** Starts a command in a separate process, which can be killed. */
+    public void beginInChildProcess(Task task, String... args) {
+        replace(task, RunningEtcdctl.forked(connectionFlags(), args));
+    }
+
+    private void replace(Task task, RunningEtcdctl command) {
+        running.put(task, command);
+        started.add(command);
+    }
+
+    /**
+     * The latest command started for this task.
+     *
+     * @throws IllegalStateException if there is none
+     */
+    public RunningEtcdctl running(Task task) {
+        var runningEtcdctl = running.get(task);
+        if (runningEtcdctl == null)
+            throw new IllegalStateException(
+                    "no earlier step has started this client's "
+                            + task.name().toLowerCase(Locale.ROOT));
+        return runningEtcdctl;
+    }
+
+    private List<String> connectionFlags() {
+        return connectionFlags(
+                Stream.concat(first.stream(), slot.lab().turtles().stream()).distinct().toList());
+    }
+
+    private List<String> connectionFlags(List<NodeSpec> nodes) {
+        var live = slot.lab().live();
+        var endpoints =
+                "--endpoints="
+                        + nodes.stream().map(live::endpoint).collect(Collectors.joining(","));
+        var flags = new ArrayList<>(List.of(endpoints));
+        if (live.lab().tls()) {
+            var files = live.authority().files(CertSubject.CLIENT_NO_CN);
+            flags.add("--cacert=" + files.caFile());
+            flags.add("--cert=" + files.certificate());
+            flags.add("--key=" + files.key());
+        }
+        api.requests()
+                .login()
+                .ifPresent(it -> flags.add("--user=" + it.user() + ":" + it.password()));
+        return flags;
+    }
+
+    /** Notes the lease that was granted last. */
+    public void rememberLease(String id) {
+        lease = id;
+    }
+
+    public String lease() {
+        return lease;
+    }
+
+    @Override
+    public void tearDown() {
+        started.forEach(RunningEtcdctl::kill);
+    }
+
+    @Override
+    public String toString() {
+        return "use a terminal";
+    }
+}

@@ -1,0 +1,97 @@
+package turtlelab.features.lab;
+
+import java.util.Optional;
+import turtlelab.drivers.exec.LabException;
+
+/**
+ * A holder of the running scenario's lab. Creating a lab takes seconds, so it is healed, emptied
+ * and reused if the next scenario needs the same one. Used by one thread at a time.
+ */
+public final class LabSlot {
+
+    private Optional<ScenarioLab> current = Optional.empty();
+    private boolean isInUse;
+
+    /** The slot of this thread's scenario. */
+    public static LabSlot currentSlot() {
+        return LabSlotPool.current();
+    }
+
+    /** The scenario's lab. */
+    public ScenarioLab lab() {
+        return labIfAny()
+                .orElseThrow(
+                        () ->
+                                new IllegalStateException(
+                                        "this scenario has no lab: begin it with `Given a healthy"
+                                                + " lab`"));
+    }
+
+    public Optional<ScenarioLab> labIfAny() {
+        return current.filter(_ -> isInUse);
+    }
+
+    /** Provides a healthy lab with this many initial members. */
+    public void provide(int turtles) throws InterruptedException {
+        if (!tryReuse(new ScenarioLab.Shape(turtles, false))) {
+            create(turtles);
+        }
+        begin();
+    }
+
+    /** Provides a healthy lab that grew from one member to this many. */
+    public void provideGrown(int turtles) throws InterruptedException {
+        if (!tryReuse(new ScenarioLab.Shape(turtles, true))) {
+            new MembershipEditor(create(1)).growTo(turtles);
+        }
+        begin();
+    }
+
+    private void begin() {
+        current.orElseThrow().beginScenario();
+        isInUse = true;
+    }
+
+    private boolean tryReuse(ScenarioLab.Shape wanted) throws InterruptedException {
+        var reusable = current.filter(it -> it.site().isDisposable() && it.hasShape(wanted));
+        try {
+            if (reusable.isPresent()) {
+                reusable.get().reset();
+            }
+            return reusable.isPresent();
+        } catch (LabException _) { // a lab that cannot be healed is replaced
+            return false;
+        }
+    }
+
+    private ScenarioLab create(int turtles) throws InterruptedException {
+        clear();
+        var lab = new ScenarioLab(RunSettings.current().sites().apply(turtles));
+        current = Optional.of(lab);
+        try {
+            lab.site().start();
+        } catch (RuntimeException e) {
+            lab.preventReuse();
+            throw e;
+        }
+        return lab;
+    }
+
+    /** Gives the user's lab back as it was. A temporary one is reset only if it is reused. */
+    void endScenario() throws InterruptedException {
+        var borrowed = labIfAny().filter(it -> !it.site().isDisposable());
+        if (borrowed.isPresent()) {
+            borrowed.get().reset();
+        }
+        isInUse = false;
+    }
+
+    /** Removes the lab, if there is one. */
+    public void clear() throws InterruptedException {
+        endScenario();
+        if (current.isPresent()) {
+            current.get().site().remove();
+            current = Optional.empty();
+        }
+    }
+}

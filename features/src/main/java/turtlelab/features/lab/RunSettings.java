@@ -1,0 +1,30 @@
+package turtlelab.features.lab;
+
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntFunction;
+import turtlelab.labctl.cli.support.CliSession;
+import turtlelab.labctl.lab.Lab;
+
+/**
+ * The settings of all scenarios in this JVM. They are global because Cucumber creates the steps.
+ *
+ * @param lab the driver, engine and settings of every lab
+ * @param sites provides a site for a number of nodes, or skips the scenario
+ * @param evidence the folder for logs and histories
+ * @param session the user's working directory and environment, for commands
+ */
+public record RunSettings(Lab lab, IntFunction<LabSite> sites, Path evidence, CliSession session) {
+
+    private static final AtomicReference<RunSettings> CURRENT = new AtomicReference<>();
+
+    public static RunSettings current() {
+        return Objects.requireNonNull(CURRENT.get(), "the runner has installed no settings");
+    }
+
+    /** Makes these the settings of all later scenarios. */
+    public void install() {
+        CURRENT.set(this);
+    }
+}

@@ -1,0 +1,42 @@
+package turtlelab.features.lab;
+
+import turtlelab.drivers.exec.LabException;
+import turtlelab.features.base.Skip;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.status.LabStatus;
+
+/** The user's running lab, which is neither started nor removed. */
+public record RunningSite(LiveLab live) implements LabSite {
+
+    /**
+     * The site for a scenario of this many nodes, which is skipped if the lab has more or fewer.
+     */
+    public LabSite withNodes(int count) {
+        int actual = live.lab().nodes().size();
+        Skip.unless(
+                count == actual,
+                "needs a lab of %d, and the running lab has %d".formatted(count, actual));
+        return this;
+    }
+
+    /** Healing would otherwise start nodes that the user has stopped. */
+    @Override
+    public void start() throws InterruptedException {
+        for (var report : LabStatus.settled(live).reports()) {
+            if (!report.isHealthy()) {
+                throw new LabException(
+                        LabException.Kind.UNHEALTHY,
+                        "%s of the running lab is not healthy (%s): see `labctl status`"
+                                .formatted(report.node().name(), report.reason()));
+            }
+        }
+    }
+
+    @Override
+    public void remove() {}
+
+    @Override
+    public boolean isDisposable() {
+        return false;
+    }
+}

@@ -1,0 +1,223 @@
+package turtlelab.features.lab;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import turtlelab.common.base.InParallel;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.etcdctl.client.V2MemberInfo;
+import turtlelab.features.base.ScenarioTimeouts;
+import turtlelab.features.base.Skip;
+import turtlelab.labctl.cli.support.ClientVariables;
+import turtlelab.labctl.client.NodeClient;
+import turtlelab.labctl.fault.FaultInjector;
+import turtlelab.labctl.fault.PauseFault;
+import turtlelab.labctl.fault.model.Fault;
+import turtlelab.labctl.fault.model.FaultSpec;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.NodeNumbering;
+import turtlelab.labctl.lab.RelayMode;
+import turtlelab.labctl.lab.Signal;
+import turtlelab.labctl.lab.action.DownAction;
+import turtlelab.labctl.lab.action.RestoreAction;
+import turtlelab.labctl.lab.action.StartAction;
+import turtlelab.labctl.lab.action.StopAction;
+import turtlelab.labctl.lab.action.UpAction;
+import turtlelab.labctl.render.ProgressReporter;
+
+/** A lab of real daemons that scenarios may break. Used by one thread at a time. */
+public final class ScenarioLab {
+    static final Duration HEALTHY_WITHIN = ScenarioTimeouts.ofSeconds(60);
+
+    private static final Pattern NUMBERED = Pattern.compile("turtle([1-9])");
+
+    private final LabSite site;
+    private final Map<String, NodeSpec> planned = new LinkedHashMap<>();
+
+    private LiveLab live;
+    private FaultInjector faults;
+    private Optional<Shape> shape;
+    private FaultTimeline timeline = new FaultTimeline();
+    private Optional<KeyBackup> backup = Optional.empty();
+    private long startRevision;
+
+    /**
+     * How the lab was made.
+     *
+     * @param grown whether all nodes but the first were added while it ran
+     */
+    record Shape(int nodes, boolean grown) {}
+
+    ScenarioLab(LabSite site) {
+        this.site = site;
+        this.live = site.live();
+        this.faults = new FaultInjector(live, ProgressReporter.silent());
+        this.shape = Optional.of(new Shape(live.lab().nodes().size(), false));
+    }
+
+    public LiveLab live() {
+        return live;
+    }
+
+    LabSite site() {
+        return site;
+    }
+
+    public FaultTimeline timeline() {
+        return timeline;
+    }
+
+    /** The store's revision when the scenario began. */
+    public long startRevision() {
+        return startRevision;
+    }
+
+    /** The operator's requests: as root once a scenario has enabled authentication. */
+    public ClusterRequests operator() {
+        return new ClusterRequests(live, live.clientConfig().credentials().login());
+    }
+
+    /** The variables that connect a program to the lab. */
+    public Map<String, String> variables() {
+        var variables = ClientVariables.of(live);
+        operator()
+                .login()
+                .ifPresent(it -> variables.put("ETCDCTL_USER", it.user() + ":" + it.password()));
+        return variables;
+    }
+
+    /** Makes labctl's own requests log in, from now on. */
+    public void logInAs(String user, String password) {
+        var host = new LiveLab.HostContext(live.programs(), live.time(), user + ":" + password);
+        live = new LiveLab(live.lab(), live.folder(), live.driver(), host);
+        faults = new FaultInjector(live, ProgressReporter.silent());
+    }
+
+    public List<NodeSpec> turtles() {
+        return live.lab().nodes();
+    }
+
+    /**
+     * The node of this name. In a lab with other names, {@code turtle2} is the second. Any other
+     * name gets the next free address, so that a step can add it.
+     */
+    public NodeSpec turtle(String name) {
+        var numbered = NUMBERED.matcher(name);
+        int index = numbered.matches() ? Integer.parseInt(numbered.group(1)) - 1 : -1;
+        var known = new ArrayList<>(turtles());
+        planned.values().stream().filter(it -> !known.contains(it)).toList().forEach(known::add);
+        boolean isRenamed = !turtles().getFirst().name().equals("turtle1");
+        return known.stream()
+                .filter(it -> it.name().equals(name))
+                .findFirst()
+                .or(
+                        () ->
+                                turtles().stream()
+                                        .filter(it -> isRenamed && known.indexOf(it) == index)
+                                        .findFirst())
+                .orElseGet(
+                        () -> planned.computeIfAbsent(name, _ -> NodeNumbering.named(name, known)));
+    }
+
+    /** Skips the scenario in the user's lab, where this action could not be undone. */
+    public void requireDisposable(String action) {
+        Skip.unless(
+                site.isDisposable(), "%s in the running lab cannot be undone".formatted(action));
+    }
+
+    /** The same, and keeps later scenarios from reusing the lab. */
+    public void changeForGood(String action) {
+        requireDisposable(action);
+        preventReuse();
+    }
+
+    /** Gives the next scenario a new lab, if this one is temporary. */
+    public void preventReuse() {
+        shape = Optional.empty();
+    }
+
+    boolean hasShape(Shape wanted) {
+        return shape.equals(Optional.of(wanted));
+    }
+
+    void markAsGrown() {
+        shape = Optional.of(new Shape(turtles().size(), true));
+    }
+
+    /** Must precede each write of a step, so that the user's lab gets the key back. */
+    public void beforeWriting(String key) {
+        backup.ifPresent(it -> it.save(key));
+    }
+
+    /** Injects a fault, also one that breaks the quorum. */
+    public Fault inject(FaultSpec spec) throws InterruptedException {
+        var fault = faults.add(spec, true);
+        timeline.add("injected: %s, %s".formatted(fault.words(), fault.remaining(fault.since())));
+        return fault;
+    }
+
+    /** Heals the faults, and waits until all nodes are healthy. The user's own faults stay. */
+    public void heal() throws InterruptedException {
+        timeline.add("healing");
+        if (site.isDisposable()) {
+            faults.heal(_ -> true);
+        } else {
+            faults.healOwn();
+        }
+        for (var turtle : turtles()) {
+            new PauseFault(live, turtle).heal();
+        }
+        start(turtles());
+        timeline.add("healed");
+    }
+
+    /** Starts those of these nodes that are down, and waits until they are healthy. */
+    public void start(List<NodeSpec> nodes) throws InterruptedException {
+        new StartAction(live, ProgressReporter.silent(), HEALTHY_WITHIN).run(nodes);
+    }
+
+    /** Stops these nodes gracefully. */
+    public void stop(List<NodeSpec> nodes) throws InterruptedException {
+        new StopAction(live, ProgressReporter.silent(), HEALTHY_WITHIN).run(nodes);
+    }
+
+    /** Replaces the cluster by a new one on the same addresses, with the data of a snapshot. */
+    public void restoreFrom(Path snapshot) throws InterruptedException {
+        InParallel.forEach(turtles(), node -> live.signal(node, Signal.KILL));
+        new DownAction(live, ProgressReporter.silent(), HEALTHY_WITHIN).run();
+        new RestoreAction(live, ProgressReporter.silent()).from(snapshot, 0);
+        new UpAction(live, ProgressReporter.silent(), HEALTHY_WITHIN).run(RelayMode.PEERS);
+        timeline.add("restored from " + snapshot.getFileName());
+    }
+
+    /** The member list from the first node that responds. */
+    public List<V2MemberInfo> members() {
+        return ClusterRequests.expect(
+                operator().retry(ClusterRequests.TIMEOUT, NodeClient::members));
+    }
+
+    void beginScenario() {
+        timeline = new FaultTimeline();
+        timeline.add("the lab is healthy");
+        planned.clear();
+        startRevision = operator().revision();
+        if (!site.isDisposable()) {
+            backup = Optional.of(new KeyBackup(operator(), startRevision));
+        }
+    }
+
+    /** Heals the lab, and undoes the scenario's writes. Safe to repeat. */
+    void reset() throws InterruptedException {
+        heal();
+        if (site.isDisposable()) {
+            var all = ClusterRequests.base64("\0");
+            operator().call("/v3/kv/deleterange", Map.of("key", all, "range_end", all));
+        }
+        backup.ifPresent(KeyBackup::restore);
+    }
+}

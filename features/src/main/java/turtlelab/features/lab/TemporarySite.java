@@ -1,0 +1,33 @@
+package turtlelab.features.lab;
+
+import turtlelab.labctl.lab.Lab;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.RelayMode;
+import turtlelab.labctl.lab.action.TemporaryLab;
+import turtlelab.labctl.lab.action.UpAction;
+import turtlelab.labctl.render.ProgressReporter;
+
+/** A site on free addresses, in a temporary folder. */
+public final class TemporarySite implements LabSite {
+    private final TemporaryLab lab;
+
+    public TemporarySite(Lab template) {
+        lab = TemporaryLab.open(template);
+    }
+
+    @Override
+    public LiveLab live() {
+        return lab.live();
+    }
+
+    @Override
+    public void start() throws InterruptedException {
+        new UpAction(live(), ProgressReporter.silent(), ScenarioLab.HEALTHY_WITHIN)
+                .run(RelayMode.PEERS);
+    }
+
+    @Override
+    public void remove() {
+        lab.close();
+    }
+}

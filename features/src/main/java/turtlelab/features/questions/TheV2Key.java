@@ -1,0 +1,50 @@
+package turtlelab.features.questions;
+
+import java.time.Duration;
+import java.util.stream.Collectors;
+import java.util.stream.StreamSupport;
+import net.serenitybdd.screenplay.Question;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.features.abilities.UseTheV2Api;
+
+/** Questions about v2 keys and the outcome of v2 requests. */
+public final class TheV2Key {
+
+    private TheV2Key() {}
+
+    /** Whether there is such a key, by a quorum read at one turtle. */
+    public static Question<Boolean> exists(String key, NodeSpec turtle) {
+        return Question.about("whether the v2 key exists")
+                .answeredBy(
+                        actor ->
+                                UseTheV2Api.as(actor)
+                                        .send(turtle, "GET", key, "quorum=true")
+                                        .has("node"));
+    }
+
+    /** The values in a directory, in the order of their keys. */
+    public static Question<String> listing(String directory, NodeSpec turtle) {
+        return Question.about("the values in the v2 directory")
+                .answeredBy(
+                        actor -> {
+                            var form = "sorted=true&quorum=true";
+                            var listed = UseTheV2Api.as(actor).send(turtle, "GET", directory, form);
+                            var nodes = listed.path("node").path("nodes");
+                            return StreamSupport.stream(nodes.spliterator(), false)
+                                    .map(node -> node.path("value").asText())
+                                    .collect(Collectors.joining(", "));
+                        });
+    }
+
+    /** The value that the watch returned. */
+    public static Question<String> watchedWithin(Duration limit) {
+        return Question.about("the value of the v2 event")
+                .answeredBy(actor -> UseTheV2Api.as(actor).watchedValue(limit));
+    }
+
+    /** The outcome of the last request. */
+    public static Question<String> lastOutcome() {
+        return Question.about("the outcome of the v2 request")
+                .answeredBy(actor -> UseTheV2Api.as(actor).lastOutcome());
+    }
+}

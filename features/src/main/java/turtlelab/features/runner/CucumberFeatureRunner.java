@@ -1,0 +1,106 @@
+package turtlelab.features.runner;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntFunction;
+import turtlelab.common.base.Json;
+import turtlelab.drivers.exec.CtrlCHandler;
+import turtlelab.features.base.ScenarioTimeouts;
+import turtlelab.features.lab.LabSite;
+import turtlelab.features.lab.RunSettings;
+import turtlelab.features.lab.RunningSite;
+import turtlelab.features.lab.TemporarySite;
+import turtlelab.features.steps.ScenarioHooks;
+import turtlelab.labctl.cli.support.CliSession;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.test.FeatureRunner;
+import turtlelab.labctl.cli.test.TestPlan;
+import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.LiveLab;
+
+/** A runner that checks features with a dry run, runs them, and writes the reports. */
+public final class CucumberFeatureRunner implements FeatureRunner {
+    private static final String INTERRUPTED = "labctl: interrupted; cleaning up";
+
+    @Override
+    public void listSteps(boolean json, PrintStream out) {
+        out.print(json ? Json.write(StepCatalog.steps()) + "\n" : StepCatalog.text());
+    }
+
+    @Override
+    public int run(TestPlan plan, CliSession session) throws IOException, InterruptedException {
+        System.setProperty(ScenarioTimeouts.FACTOR, String.valueOf(plan.timeoutFactor()));
+        var report = new ReportFolder(plan.output().report());
+        report.configureSerenity();
+        var streams = session.streams();
+        var locations = new FeatureLocations(session.folder());
+        try (var cucumber = new CucumberLauncher(plan.selection())) {
+            int scenarios = new FeaturePrecheck(locations).check(cucumber);
+            if (plan.output().dryRun()) {
+                streams.out()
+                        .println(
+                                plan.output().json()
+                                        ? Json.write(Map.of("selected", scenarios))
+                                        : "All steps are defined. Scenarios: " + scenarios);
+                return ExitCodes.OK;
+            }
+            prepareProgram(plan, session);
+            report.prepare();
+            new RunSettings(plan.lab(), sites(plan), report.evidence(), session).install();
+            var progress = new ProgressPrinter(streams.err(), locations, scenarios);
+            if (!execute(cucumber, progress, report, streams.err())) {
+                return ExitCodes.INTERRUPTED;
+            }
+            if (plan.output().html()) {
+                streams.err().println("Rendering the report.");
+                report.renderHtml();
+            }
+            report.deleteOutcomes();
+            var summary = new RunSummary(progress.results(), plan.output());
+            streams.out().println(plan.output().json() ? summary.json() : summary.text());
+            return summary.exitCode();
+        }
+    }
+
+    /** Fails once if the engine is missing, instead of in every scenario. */
+    private static void prepareProgram(TestPlan plan, CliSession session)
+            throws InterruptedException {
+        if (plan.runningLab().isEmpty()) {
+            var unused = new LabFolder(session.folder().resolve(LabFolder.NAME));
+            LiveLab.on(plan.lab(), unused).prepare(session.streams().err()::println);
+        }
+    }
+
+    private static IntFunction<LabSite> sites(TestPlan plan) {
+        return plan.runningLab().isPresent()
+                ? new RunningSite(plan.runningLab().get())::withNodes
+                : count -> new TemporarySite(plan.lab().withNodes(count));
+    }
+
+    /** Returns false after Ctrl-C. */
+    private static boolean execute(
+            CucumberLauncher cucumber,
+            ProgressPrinter progress,
+            ReportFolder report,
+            PrintStream err)
+            throws InterruptedException {
+        var interrupted = new AtomicBoolean();
+        Runnable cancel =
+                () -> {
+                    interrupted.set(true);
+                    progress.mute();
+                    ScenarioHooks.cancel();
+                    err.println(INTERRUPTED);
+                };
+        try (var _ = CtrlCHandler.interruptsThisThread(cancel)) {
+            try {
+                cucumber.run(report.cucumberOptions(), progress);
+            } finally {
+                ScenarioHooks.removeLabs(); // again, in case Ctrl-C interrupted the hook
+            }
+        }
+        return !interrupted.get();
+    }
+}

@@ -1,0 +1,119 @@
+package turtlelab.features.runner;
+
+import io.cucumber.core.backend.DefaultObjectFactory;
+import io.cucumber.core.gherkin.FeatureParserException;
+import io.cucumber.plugin.ConcurrentEventListener;
+import io.cucumber.plugin.event.EventPublisher;
+import io.cucumber.plugin.event.PickleStepTestStep;
+import io.cucumber.plugin.event.Status;
+import io.cucumber.plugin.event.StepDefinedEvent;
+import io.cucumber.plugin.event.TestCaseStarted;
+import io.cucumber.plugin.event.TestStepFinished;
+import java.net.URI;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import turtlelab.common.text.Printable;
+import turtlelab.labctl.cli.support.OptionValues;
+
+/** A dry run that finds syntax errors and undefined or ambiguous steps before any lab starts. */
+final class FeaturePrecheck implements ConcurrentEventListener {
+    private static final Pattern SYNTAX_ERROR = Pattern.compile("\\((\\d+):\\d+\\): (.*)");
+    private static final Pattern FAILED_FILE =
+            Pattern.compile("Failed to parse resource at: (\\S+)");
+
+    private final FeatureLocations locations;
+    private final Set<String> patterns = new TreeSet<>();
+    private final Set<String> problems = new LinkedHashSet<>();
+    private int scenarios;
+
+    FeaturePrecheck(FeatureLocations locations) {
+        this.locations = locations;
+    }
+
+    /**
+     * Returns the number of selected scenarios.
+     *
+     * @throws LabException if there is none, or a feature cannot run
+     */
+    int check(CucumberLauncher cucumber) {
+        try {
+            cucumber.run(
+                    List.of("--dry-run", "--object-factory", DefaultObjectFactory.class.getName()),
+                    this);
+        } catch (FeatureParserException e) {
+            syntaxErrors(String.valueOf(e.getMessage()));
+        } catch (RuntimeException e) { // an invalid tag expression, or steps that cannot be loaded
+            problems.add(
+                    e.getMessage()
+                            + (e.getCause() == null ? "" : ": " + e.getCause().getMessage()));
+        }
+        if (problems.isEmpty() && scenarios == 0) {
+            problems.add("no scenario is selected: check the files, --tags and --name");
+        }
+        if (!problems.isEmpty()) {
+            var lines = problems.stream().flatMap(String::lines).map(Printable::line);
+            throw OptionValues.invalid(lines.collect(Collectors.joining("\n")));
+        }
+        return scenarios;
+    }
+
+    private void syntaxErrors(String message) {
+        var file = FAILED_FILE.matcher(message);
+        var errors = SYNTAX_ERROR.matcher(message).results().toList();
+        if (!file.find() || errors.isEmpty()) {
+            problems.add(message);
+            return;
+        }
+        for (var error : errors) {
+            var location =
+                    locations.of(URI.create(file.group(1)), Integer.parseInt(error.group(1)));
+            problems.add(
+                    "%s: syntax error: %s".formatted(location, error.group(2).replace("#", "")));
+        }
+    }
+
+    @Override
+    public void setEventPublisher(EventPublisher publisher) {
+        publisher.registerHandlerFor(
+                StepDefinedEvent.class, it -> patterns.add(it.getStepDefinition().getPattern()));
+        publisher.registerHandlerFor(TestStepFinished.class, this::checkStep);
+        publisher.registerHandlerFor(TestCaseStarted.class, this::checkScenario);
+    }
+
+    private void checkScenario(TestCaseStarted event) {
+        scenarios++;
+        var scenario = event.getTestCase();
+        if (scenario.getTestSteps().stream().noneMatch(PickleStepTestStep.class::isInstance)) {
+            var location = locations.of(scenario.getUri(), scenario.getLocation().getLine());
+            problems.add(
+                    location
+                            + ": the scenario has no step: begin each with Given, When, Then or"
+                            + " And");
+        }
+    }
+
+    private void checkStep(TestStepFinished event) {
+        if (!(event.getTestStep() instanceof PickleStepTestStep step)
+                || step.getPattern() != null) {
+            return;
+        }
+        var location = locations.of(step.getUri(), step.getStep().getLine());
+        var text = step.getStep().getText();
+        if (event.getResult().getStatus() == Status.AMBIGUOUS) {
+            problems.add(
+                    location + ": ambiguous step: " + event.getResult().getError().getMessage());
+            return;
+        }
+        var listed = patterns.stream().filter(it -> !StepCatalog.aliases().contains(it)).toList();
+        problems.add(
+                "%s: undefined step: %s\n  the nearest of `labctl test --steps`:\n    %s"
+                        .formatted(
+                                location,
+                                text,
+                                String.join("\n    ", NearestSteps.to(text, listed))));
+    }
+}

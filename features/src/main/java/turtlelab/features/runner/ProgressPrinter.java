@@ -1,0 +1,131 @@
+package turtlelab.features.runner;
+
+import io.cucumber.core.exception.CucumberException;
+import io.cucumber.plugin.ConcurrentEventListener;
+import io.cucumber.plugin.event.EventPublisher;
+import io.cucumber.plugin.event.PickleStepTestStep;
+import io.cucumber.plugin.event.Result;
+import io.cucumber.plugin.event.Status;
+import io.cucumber.plugin.event.TestCase;
+import io.cucumber.plugin.event.TestCaseFinished;
+import io.cucumber.plugin.event.TestCaseStarted;
+import io.cucumber.plugin.event.TestStep;
+import io.cucumber.plugin.event.TestStepFinished;
+import io.cucumber.plugin.event.TestStepStarted;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import turtlelab.common.text.Printable;
+
+/** A Cucumber listener that prints each step as it runs, and collects the results. */
+final class ProgressPrinter implements ConcurrentEventListener {
+    private final PrintStream err;
+    private final FeatureLocations locations;
+    private final int scenarios;
+    private final List<ScenarioResult> results = new ArrayList<>();
+
+    private volatile boolean isMuted;
+
+    /** Whether the scenario's remaining steps are skipped. */
+    private boolean hasEnded;
+
+    ProgressPrinter(PrintStream err, FeatureLocations locations, int scenarios) {
+        this.err = err;
+        this.locations = locations;
+        this.scenarios = scenarios;
+    }
+
+    List<ScenarioResult> results() {
+        return List.copyOf(results);
+    }
+
+    /** Hides the failures that Ctrl-C causes. */
+    void mute() {
+        print("\n");
+        isMuted = true;
+    }
+
+    @Override
+    public void setEventPublisher(EventPublisher publisher) {
+        publisher.registerHandlerFor(
+                TestCaseStarted.class, it -> scenarioStarted(it.getTestCase()));
+        publisher.registerHandlerFor(TestStepStarted.class, it -> stepStarted(it.getTestStep()));
+        publisher.registerHandlerFor(TestStepFinished.class, this::stepFinished);
+        publisher.registerHandlerFor(TestCaseFinished.class, this::scenarioFinished);
+    }
+
+    private void scenarioStarted(TestCase scenario) {
+        hasEnded = false;
+        print(
+                "[%d/%d] %s (%s)\n"
+                        .formatted(
+                                results.size() + 1,
+                                scenarios,
+                                Printable.line(scenario.getName()),
+                                Printable.line(location(scenario))));
+    }
+
+    private void stepStarted(TestStep step) {
+        if (!hasEnded && step instanceof PickleStepTestStep it) {
+            print("  " + Printable.line(it.getStep().getKeyword() + it.getStep().getText()));
+        }
+    }
+
+    private void stepFinished(TestStepFinished event) {
+        var result = event.getResult();
+        if (!hasEnded && event.getTestStep() instanceof PickleStepTestStep) {
+            print(String.format(Locale.ROOT, " ... %s, %.1f s\n", status(result), seconds(result)));
+        }
+        if (result.getError() != null) {
+            message(result).lines().forEach(it -> print("      " + Printable.line(it) + "\n"));
+        }
+        hasEnded |= result.getStatus() != Status.PASSED;
+    }
+
+    private void scenarioFinished(TestCaseFinished event) {
+        var result = event.getResult();
+        var scenario = event.getTestCase();
+        results.add(
+                new ScenarioResult(
+                        scenario.getName(),
+                        location(scenario),
+                        status(result),
+                        message(result),
+                        seconds(result)));
+    }
+
+    private String location(TestCase scenario) {
+        return locations.of(scenario.getUri(), scenario.getLocation().getLine());
+    }
+
+    private static String status(Result result) {
+        return switch (result.getStatus()) {
+            case PASSED -> ScenarioResult.PASSED;
+            case SKIPPED -> ScenarioResult.SKIPPED;
+            default -> ScenarioResult.FAILED;
+        };
+    }
+
+    private static String message(Result result) {
+        var error = result.getError();
+        while (error instanceof CucumberException && error.getCause() != null) {
+            error = error.getCause();
+        }
+        return error == null
+                ? ""
+                : Objects.requireNonNullElse(error.getMessage(), error.toString()).strip();
+    }
+
+    private static double seconds(Result result) {
+        return result.getDuration().toMillis() / 1e3;
+    }
+
+    private void print(String text) {
+        if (!isMuted) {
+            err.print(text);
+            err.flush();
+        }
+    }
+}

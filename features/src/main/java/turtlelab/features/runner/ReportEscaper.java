@@ -1,0 +1,74 @@
+package turtlelab.features.runner;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.regex.Pattern;
+import turtlelab.common.base.Json;
+
+/**
+ * A filter that keeps user text from becoming markup in Serenity's report, whose templates escape
+ * only some fields. Before rendering, special characters become private-use characters, which
+ * templates and Markdown leave alone. Afterwards these become HTML entities.
+ */
+final class ReportEscaper {
+    private static final int PRIVATE_USE = 0xF700;
+    private static final Pattern HTML = Pattern.compile("[<>&\"'\\\\]");
+    private static final Pattern HTML_OR_MARKDOWN = Pattern.compile("[<>&\"'\\\\\\[*_`$]");
+    private static final Pattern MASKED = Pattern.compile("[\\uF720-\\uF77E]");
+
+    /** The fields of an outcome that are not shown as prose, and may be parsed. */
+    private static final Set<String> STRUCTURED =
+            Set.of(
+                    "result",
+                    "annotatedResult",
+                    "startTime",
+                    "endTime",
+                    "id",
+                    "path",
+                    "type",
+                    "errorType",
+                    "declaringClass",
+                    "methodName",
+                    "fileName");
+
+    private ReportEscaper() {}
+
+    /** Rewrites the JSON file of a scenario's outcome. */
+    static void mask(Path outcome) throws IOException {
+        Files.writeString(outcome, Json.write(masked("", Json.read(Files.readString(outcome)))));
+    }
+
+    private static JsonNode masked(String field, JsonNode json) {
+        if (json instanceof ObjectNode object) {
+            object.properties().forEach(it -> it.setValue(masked(it.getKey(), it.getValue())));
+        } else if (json instanceof ArrayNode array) {
+            for (int i = 0; i < array.size(); i++) {
+                array.set(i, masked(field, array.get(i)));
+            }
+        } else if (json.isTextual()) {
+            var special = STRUCTURED.contains(field) ? HTML : HTML_OR_MARKDOWN;
+            return TextNode.valueOf(
+                    special.matcher(json.asText())
+                            .replaceAll(
+                                    it -> Character.toString(PRIVATE_USE + it.group().charAt(0))));
+        }
+        return json;
+    }
+
+    /** Rewrites a rendered page. */
+    static void unmask(Path page) throws IOException {
+        var text = new String(Files.readAllBytes(page), UTF_8);
+        Files.writeString(
+                page,
+                MASKED.matcher(text)
+                        .replaceAll(it -> "&#%d;".formatted(it.group().charAt(0) - PRIVATE_USE)));
+    }
+}

@@ -1,0 +1,111 @@
+package turtlelab.features.runner;
+
+import io.cucumber.core.plugin.SerenityReporterParallel;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import net.thucydides.core.reports.html.HtmlAggregateStoryReporter;
+import turtlelab.common.base.IoErrors;
+import turtlelab.drivers.exec.FileTree;
+import turtlelab.labctl.cli.support.OptionValues;
+
+/** The folder of a run's Serenity report, JUnit XML and logs. */
+record ReportFolder(Path path) {
+    static final String HTML = "index.html";
+    static final String JUNIT = "junit.xml";
+
+    private static final String MARKER = ".labctl-report";
+
+    /** Must precede the first use of Serenity, which reads its settings once. */
+    void configureSerenity() {
+        Map.of(
+                        "serenity.outputDirectory",
+                        outcomes().toString(),
+                        "output.formats",
+                        "json",
+                        "serenity.project.name",
+                        "labctl test",
+                        "serenity.logging",
+                        "NONE",
+                        "serenity.take.screenshots",
+                        "DISABLED",
+                        // Else it would parse every feature file that it finds.
+                        "serenity.requirements.dir",
+                        path.resolve("requirements").toString())
+                .forEach(System::setProperty);
+    }
+
+    /**
+     * Replaces an earlier report, whose results Serenity would merge with the new ones.
+     *
+     * @throws LabException if the folder has other contents
+     */
+    void prepare() throws IOException {
+        if (Files.exists(path.resolve(MARKER))) {
+            for (var entry : entries(path, "")) {
+                FileTree.remove(entry);
+            }
+        } else if (Files.exists(path)
+                && !(Files.isDirectory(path) && entries(path, "").isEmpty())) {
+            throw OptionValues.invalid(
+                    path + " exists, and is not an earlier report: name another with --report");
+        }
+        try {
+            Files.createFile(Files.createDirectories(path).resolve(MARKER));
+        } catch (IOException e) {
+            throw OptionValues.invalid(
+                    "cannot write the report to %s (%s): name another folder with --report"
+                            .formatted(path, IoErrors.describe(e)));
+        }
+    }
+
+    private static List<Path> entries(Path folder, String suffix) throws IOException {
+        try (var entries = Files.list(folder)) {
+            return entries.filter(it -> it.toString().endsWith(suffix)).toList();
+        }
+    }
+
+    /** Serenity's input. */
+    private Path outcomes() {
+        return path.resolve("outcomes");
+    }
+
+    Path evidence() {
+        return path.resolve("failures");
+    }
+
+    List<String> cucumberOptions() {
+        return List.of(
+                "--plugin",
+                SerenityReporterParallel.class.getName(),
+                "--plugin",
+                "junit:" + path.resolve(JUNIT));
+    }
+
+    void renderHtml() throws IOException {
+        for (var outcome : entries(outcomes(), ".json")) {
+            ReportEscaper.mask(outcome);
+        }
+        var reporter = new HtmlAggregateStoryReporter("labctl test");
+        reporter.setOutputDirectory(path.toFile());
+        reporter.setSourceDirectory(outcomes().toFile());
+        reporter.setGenerateTestOutcomeReports();
+        reporter.generateReportsForTestResultsFrom(outcomes().toFile());
+        for (var page : entries(path, ".html")) {
+            ReportEscaper.unmask(page);
+        }
+    }
+
+    /** Deletes Serenity's data, whose XML would make a CI server count each scenario twice. */
+    void deleteOutcomes() throws IOException {
+        FileTree.remove(outcomes());
+        for (var file : entries(path, "")) {
+            if (String.valueOf(file.getFileName())
+                    .matches("SERENITY-JUNIT-.*|\\p{XDigit}+\\.json")) {
+                Files.delete(file);
+            }
+        }
+    }
+}

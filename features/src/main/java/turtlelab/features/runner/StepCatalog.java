@@ -1,0 +1,117 @@
+package turtlelab.features.runner;
+
+import io.cucumber.java.en.And;
+import io.cucumber.java.en.Given;
+import io.cucumber.java.en.Then;
+import io.cucumber.java.en.When;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.apache.commons.text.WordUtils;
+import turtlelab.features.steps.AuthSteps;
+import turtlelab.features.steps.CheckerSteps;
+import turtlelab.features.steps.CommandSteps;
+import turtlelab.features.steps.Doc;
+import turtlelab.features.steps.FaultSteps;
+import turtlelab.features.steps.KvSteps;
+import turtlelab.features.steps.LabSteps;
+import turtlelab.features.steps.LeaseSteps;
+import turtlelab.features.steps.LockSteps;
+import turtlelab.features.steps.MemberSteps;
+import turtlelab.features.steps.ProcessSteps;
+import turtlelab.features.steps.SnapshotSteps;
+import turtlelab.features.steps.TransactionSteps;
+import turtlelab.features.steps.V2Steps;
+import turtlelab.features.steps.WatchSteps;
+
+/** The list of the library's steps, read from their annotations. */
+final class StepCatalog {
+    private static final List<Class<?>> LIBRARY =
+            List.of(
+                    LabSteps.class,
+                    KvSteps.class,
+                    TransactionSteps.class,
+                    WatchSteps.class,
+                    LeaseSteps.class,
+                    LockSteps.class,
+                    FaultSteps.class,
+                    MemberSteps.class,
+                    SnapshotSteps.class,
+                    AuthSteps.class,
+                    CheckerSteps.class,
+                    CommandSteps.class,
+                    ProcessSteps.class,
+                    V2Steps.class);
+
+    private StepCatalog() {}
+
+    /**
+     * A documented step.
+     *
+     * @param patterns each with its usual keyword
+     */
+    record Step(String topic, List<String> patterns, String description) {}
+
+    static List<Step> steps() {
+        return methods()
+                .map(
+                        it ->
+                                new Step(
+                                        doc(it.getDeclaringClass()).value(),
+                                        patterns(it),
+                                        doc(it).value()))
+                .toList();
+    }
+
+    /** The former spellings, which work but are not listed. */
+    static List<String> aliases() {
+        return methods()
+                .flatMap(it -> Stream.of(it.getAnnotationsByType(And.class)))
+                .map(And::value)
+                .toList();
+    }
+
+    static String text() {
+        var text = new StringBuilder();
+        var topic = "";
+        for (var step : steps()) {
+            if (!step.topic().equals(topic)) {
+                text.append(topic.isEmpty() ? "" : "\n").append(step.topic()).append(":\n");
+                topic = step.topic();
+            }
+            step.patterns().forEach(it -> text.append("  ").append(it).append('\n'));
+            text.append("      ")
+                    .append(WordUtils.wrap(step.description(), 74, "\n      ", false))
+                    .append('\n');
+        }
+        return text.toString();
+    }
+
+    private static Stream<Method> methods() {
+        return LIBRARY.stream()
+                .flatMap(
+                        type ->
+                                Stream.of(type.getMethods())
+                                        .filter(it -> it.isAnnotationPresent(Doc.class))
+                                        .sorted(Comparator.comparing(it -> doc(it).order())));
+    }
+
+    private static Doc doc(AnnotatedElement element) {
+        return Objects.requireNonNull(element.getAnnotation(Doc.class));
+    }
+
+    private static List<String> patterns(Method method) {
+        return Stream.of(
+                        Stream.of(method.getAnnotationsByType(Given.class))
+                                .map(it -> "Given " + it.value()),
+                        Stream.of(method.getAnnotationsByType(When.class))
+                                .map(it -> "When " + it.value()),
+                        Stream.of(method.getAnnotationsByType(Then.class))
+                                .map(it -> "Then " + it.value()))
+                .flatMap(it -> it)
+                .toList();
+    }
+}

@@ -1,0 +1,83 @@
+package turtlelab.features.steps;
+
+import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.is;
+import static turtlelab.features.steps.StepParameters.theLab;
+import static turtlelab.features.steps.StepParameters.theOperator;
+
+import io.cucumber.java.After;
+import io.cucumber.java.Before;
+import io.cucumber.java.Scenario;
+import io.cucumber.java.en.Given;
+import io.cucumber.java.en.Then;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import net.serenitybdd.screenplay.Question;
+import org.jspecify.annotations.Nullable;
+import turtlelab.drivers.exec.FileTree;
+import turtlelab.features.process.BackgroundWorkload;
+
+/** Steps that record and check a history; one instance per scenario. */
+@Doc("The checker")
+public final class CheckerSteps {
+    private Optional<BackgroundWorkload> workload = Optional.empty();
+    private Optional<Path> evidence = Optional.empty();
+    private @Nullable Scenario scenario;
+
+    @Before
+    public void remember(Scenario current) {
+        scenario = current;
+    }
+
+    @Doc(
+            order = 1,
+            value = "Runs the default workloads of `labctl check` under a key prefix of their own.")
+    @Given("a background workload is running")
+    public void isRunning() throws IOException {
+        if (evidence.isPresent()) {
+            throw new IllegalStateException("a scenario has one background workload");
+        }
+        evidence = Optional.of(ScenarioHooks.evidenceFolder(Objects.requireNonNull(scenario)));
+        var started =
+                new BackgroundWorkload(
+                        theLab().variables(), evidence.get().resolve("history.jsonl"));
+        workload = Optional.of(started);
+        started.awaitStart(prefix -> theLab().operator().count(prefix) > 0);
+    }
+
+    @Doc(
+            order = 2,
+            value =
+                    "Stops the workload, and checks real-time order, reads and durability. Heal the"
+                            + " lab first: a history that cannot be checked fails the step.")
+    @Then("the history is linearizable")
+    public void isLinearizable() {
+        var problems =
+                workload.orElseThrow(
+                                () ->
+                                        new IllegalStateException(
+                                                "there is no history: begin with `Given a"
+                                                        + " background workload is running`"))
+                        .linearizabilityProblems();
+        Expect.that(
+                theOperator(),
+                Question.about("the problems of the history").answeredBy(_ -> problems),
+                is(empty()));
+    }
+
+    /** Only a failed scenario keeps its history. */
+    @After
+    public void stopWorkload(Scenario finished) throws InterruptedException {
+        var _ = Thread.interrupted();
+        if (workload.isPresent()) {
+            try (var _ = workload.get()) {
+                if (workload.get().isRunning()) {
+                    theLab().heal(); // it needs a quorum to delete its keys
+                }
+            }
+        }
+        evidence.filter(_ -> !finished.isFailed()).ifPresent(FileTree::remove);
+    }
+}

@@ -1,0 +1,49 @@
+package turtlelab.features.steps;
+
+import static net.serenitybdd.screenplay.GivenWhenThen.seeThat;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import net.serenitybdd.screenplay.Actor;
+import net.serenitybdd.screenplay.Question;
+import org.hamcrest.Matcher;
+import turtlelab.features.base.Waits;
+
+/** Checks of a question's answer, at once or within a time limit. */
+public final class Expect {
+
+    private Expect() {}
+
+    public static <T> void that(Actor actor, Question<T> question, Matcher<? super T> expected) {
+        actor.should(seeThat(question, expected));
+    }
+
+    /** Polls until the answer matches. Unlike Serenity's {@code eventually}, Ctrl-C ends it. */
+    public static <T> void within(
+            Duration limit, Actor actor, Question<T> question, Matcher<? super T> expected) {
+        var last = new AtomicReference<Supplier<T>>();
+        var _ =
+                Waits.until(
+                        limit,
+                        () -> {
+                            try {
+                                var answer = question.answeredBy(actor);
+                                last.set(() -> answer);
+                                return expected.matches(answer);
+                            } catch (AssertionError e) { // a request failed; the next may not
+                                last.set(
+                                        () -> {
+                                            throw e;
+                                        });
+                                return false;
+                            }
+                        });
+        that(
+                actor,
+                Question.about(question.getSubject())
+                        .answeredBy(_ -> Objects.requireNonNull(last.get()).get()),
+                expected);
+    }
+}

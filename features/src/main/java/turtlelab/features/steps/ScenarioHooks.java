@@ -1,0 +1,153 @@
+package turtlelab.features.steps;
+
+import static turtlelab.features.steps.StepParameters.theOperator;
+
+import io.cucumber.java.After;
+import io.cucumber.java.AfterAll;
+import io.cucumber.java.Before;
+import io.cucumber.java.BeforeStep;
+import io.cucumber.java.Scenario;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.concurrent.atomic.AtomicBoolean;
+import net.serenitybdd.core.Serenity;
+import net.serenitybdd.screenplay.actors.Cast;
+import net.serenitybdd.screenplay.actors.OnStage;
+import turtlelab.common.client.Login;
+import turtlelab.drivers.Drivers;
+import turtlelab.drivers.local.LocalDriver;
+import turtlelab.features.abilities.RunCommands;
+import turtlelab.features.abilities.RunTheLab;
+import turtlelab.features.abilities.UseATerminal;
+import turtlelab.features.abilities.UseTheApi;
+import turtlelab.features.abilities.UseTheV2Api;
+import turtlelab.features.base.Skip;
+import turtlelab.features.lab.FailureEvidence;
+import turtlelab.features.lab.LabSlot;
+import turtlelab.features.lab.LabSlotPool;
+import turtlelab.features.lab.RunSettings;
+import turtlelab.labctl.lab.Engine;
+
+/** Cucumber hooks that skip scenarios by tag, give actors their abilities, and clean up. */
+public final class ScenarioHooks {
+    private static final String NEEDS = "@needs-";
+    private static final AtomicBoolean CANCELLED = new AtomicBoolean();
+
+    private boolean hasSlot;
+
+    /** Skips all further steps, after Ctrl-C. */
+    public static void cancel() {
+        CANCELLED.set(true);
+    }
+
+    @Before(order = 0)
+    @BeforeStep
+    public void skipIfCancelled() {
+        Skip.unless(!CANCELLED.get(), "interrupted");
+    }
+
+    /** A scenario tagged {@code @needs-pause} runs only on drivers that support {@code PAUSE}. */
+    @Before(order = 1)
+    public void skipByTags(Scenario scenario) {
+        var lab = RunSettings.current().lab();
+        var capabilities =
+                Drivers.open(lab.driver(), Path.of("")).capabilities().stream()
+                        .map(it -> NEEDS + it.name().toLowerCase(Locale.ROOT).replace('_', '-'))
+                        .toList();
+        for (var tag : scenario.getSourceTagNames()) {
+            boolean isMet =
+                    switch (tag) {
+                        case "@only-local" -> lab.driver().equals(LocalDriver.NAME);
+                        case "@only-turtled" -> lab.engine() == Engine.TURTLED;
+                        default -> !tag.startsWith(NEEDS) || capabilities.contains(tag);
+                    };
+            Skip.unless(
+                    isMet,
+                    "%s, and the lab is %s on %s".formatted(tag, lab.engine(), lab.driver()));
+        }
+    }
+
+    @Before(order = 2)
+    @SuppressWarnings("unchecked") // Serenity takes generic varargs without declaring them safe.
+    public void setUp(Scenario scenario) {
+        var slot = LabSlotPool.acquire();
+        hasSlot = true;
+        var settings = RunSettings.current();
+        var uri = scenario.getUri();
+        var folder =
+                "file".equals(uri.getScheme())
+                        ? Path.of(uri).resolveSibling("")
+                        : settings.session().folder();
+        OnStage.setTheStage(
+                Cast.whereEveryoneCan(
+                        actor -> {
+                            var api =
+                                    new UseTheApi(
+                                            slot,
+                                            Login.parse(settings.session().context().login()));
+                            actor.can(new RunTheLab(slot))
+                                    .can(api)
+                                    .can(new UseTheV2Api(slot))
+                                    .can(new UseATerminal(slot, api))
+                                    .can(new RunCommands(slot, folder));
+                        }));
+    }
+
+    /** Steps from a user's jar find the lab in system properties. */
+    @BeforeStep
+    public void publishVariables() {
+        LabSlot.currentSlot()
+                .labIfAny()
+                .ifPresent(it -> it.variables().forEach(System::setProperty));
+    }
+
+    /** Runs after the hooks of the step classes: a lower order runs later. */
+    @After(order = 2)
+    public void tearDown(Scenario scenario) throws IOException, InterruptedException {
+        if (!hasSlot) {
+            return;
+        }
+        var _ = Thread.interrupted(); // Ctrl-C must not stop the cleanup
+        try {
+            if (scenario.isFailed() && !CANCELLED.get()) {
+                attachEvidence(scenario);
+            }
+        } finally {
+            System.clearProperty("ETCDCTL_USER");
+            OnStage.drawTheCurtain();
+            LabSlotPool.release();
+        }
+    }
+
+    private static void attachEvidence(Scenario scenario) throws IOException {
+        var lab = LabSlot.currentSlot().labIfAny();
+        if (lab.isEmpty()) {
+            return;
+        }
+        var texts = FailureEvidence.of(lab.get());
+        texts.putAll(RunCommands.as(theOperator()).outputs());
+        var folder = evidenceFolder(scenario);
+        for (var text : texts.entrySet()) {
+            Files.writeString(folder.resolve(text.getKey()), text.getValue());
+            if (!text.getValue().isBlank()) {
+                Serenity.recordReportData().withTitle(text.getKey()).andContents(text.getValue());
+            }
+        }
+    }
+
+    /** Creates the folder for a scenario's files, named after its feature file and line. */
+    static Path evidenceFolder(Scenario scenario) throws IOException {
+        var path = scenario.getUri().getSchemeSpecificPart();
+        var name = path.substring(path.lastIndexOf('/') + 1).replace(".feature", "");
+        var id = "%s-%d-%s".formatted(name, scenario.getLine(), scenario.getId().substring(0, 4));
+        return Files.createDirectories(RunSettings.current().evidence().resolve(id));
+    }
+
+    @AfterAll
+    public static void removeLabs() throws InterruptedException {
+        var _ = Thread.interrupted();
+        LabSlotPool.clear();
+    }
+}

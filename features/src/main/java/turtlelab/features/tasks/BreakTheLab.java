@@ -1,0 +1,50 @@
+package turtlelab.features.tasks;
+
+import java.util.List;
+import net.serenitybdd.screenplay.Performable;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.features.lab.ScenarioLab;
+import turtlelab.labctl.fault.PauseFault;
+import turtlelab.labctl.fault.model.FaultSpec;
+
+/** Tasks that inject and heal faults, and stop and start nodes. */
+public final class BreakTheLab {
+
+    private BreakTheLab() {}
+
+    public static Performable with(FaultSpec fault) {
+        return LabOperation.task(
+                "{0} injects the fault " + fault.spelling(), lab -> lab.inject(fault));
+    }
+
+    public static Performable healAll() {
+        return LabOperation.task("{0} heals the lab", ScenarioLab::heal);
+    }
+
+    public static Performable byStopping(NodeSpec turtle) {
+        return LabOperation.task(
+                "{0} stops " + turtle.name(),
+                lab -> {
+                    lab.stop(List.of(lab.live().lab().node(turtle.name())));
+                    lab.timeline().add("stopped: " + turtle.name());
+                });
+    }
+
+    public static Performable byStarting(NodeSpec turtle) {
+        return LabOperation.task(
+                "{0} starts " + turtle.name(),
+                lab -> {
+                    lab.start(List.of(lab.live().lab().node(turtle.name())));
+                    lab.timeline().add("started: " + turtle.name());
+                });
+    }
+
+    public static Performable byResuming(NodeSpec turtle) {
+        return LabOperation.task(
+                "{0} resumes " + turtle.name(),
+                lab -> {
+                    new PauseFault(lab.live(), lab.live().lab().node(turtle.name())).heal();
+                    lab.timeline().add("resumed: " + turtle.name());
+                });
+    }
+}

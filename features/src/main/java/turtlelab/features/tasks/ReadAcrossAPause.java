@@ -1,0 +1,45 @@
+package turtlelab.features.tasks;
+
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import net.serenitybdd.screenplay.Performable;
+import net.serenitybdd.screenplay.Task;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.features.abilities.RunTheLab;
+import turtlelab.features.abilities.UseTheApi;
+import turtlelab.labctl.client.KeyValueClient.Consistency;
+import turtlelab.labctl.fault.PauseFault;
+
+/**
+ * A task that sends a linearizable read to a paused node and resumes it while the request is
+ * queued. A node that trusted its old leadership would return stale data.
+ */
+public final class ReadAcrossAPause {
+
+    private ReadAcrossAPause() {}
+
+    public static Performable of(String key, NodeSpec turtle) {
+        return Task.where(
+                "{0} reads at %s while it is paused".formatted(turtle.name()),
+                actor -> {
+                    var lab = RunTheLab.as(actor).lab();
+                    var api = UseTheApi.as(actor);
+                    Callable<Optional<String>> question =
+                            () ->
+                                    api.at(turtle)
+                                            .get(key, Consistency.LINEARIZABLE)
+                                            .toOptional()
+                                            .flatMap(value -> value);
+                    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+                        var answer = threads.submit(question);
+                        new PauseFault(lab.live(), turtle).heal();
+                        lab.timeline().add("resumed: " + turtle.name());
+                        api.recordReply(answer.get());
+                    } catch (InterruptedException | ExecutionException e) {
+                        throw new IllegalStateException(e);
+                    }
+                });
+    }
+}

@@ -1,0 +1,68 @@
+package turtlelab.features.tasks;
+
+import java.time.Duration;
+import java.util.Map;
+import net.serenitybdd.screenplay.Actor;
+import net.serenitybdd.screenplay.Performable;
+import net.serenitybdd.screenplay.Task;
+import turtlelab.features.abilities.RunTheLab;
+import turtlelab.features.abilities.UseATerminal;
+import turtlelab.features.abilities.UseTheApi;
+import turtlelab.features.lab.ClusterRequests;
+
+/** Tasks that grant, keep alive and revoke a lease. */
+public final class UseALease {
+
+    private UseALease() {}
+
+    /** Grants a lease, and puts these keys with it. */
+    public static Performable of(Duration ttl, Map<String, String> values) {
+        return Task.where(
+                "{0} grants a lease of %d s, and attaches keys".formatted(ttl.toSeconds()),
+                (Actor actor) -> {
+                    values.keySet().forEach(RunTheLab.as(actor).lab()::beforeWriting);
+                    var cluster = UseTheApi.as(actor).requests();
+                    long lease =
+                            cluster.call("/v3/lease/grant", Map.of("TTL", ttl.toSeconds()))
+                                    .path("ID")
+                                    .asLong();
+                    values.forEach(
+                            (key, value) ->
+                                    cluster.call(
+                                            "/v3/kv/put",
+                                            Map.of(
+                                                    "key",
+                                                    ClusterRequests.base64(key),
+                                                    "value",
+                                                    ClusterRequests.base64(value),
+                                                    "lease",
+                                                    String.valueOf(lease))));
+                    UseATerminal.as(actor).rememberLease(Long.toHexString(lease));
+                });
+    }
+
+    public static Performable keptAlive() {
+        return Task.where(
+                "{0} keeps the lease alive",
+                actor -> {
+                    var terminal = UseATerminal.as(actor);
+                    terminal.begin(
+                            UseATerminal.Task.KEEPALIVE, "lease", "keep-alive", terminal.lease());
+                });
+    }
+
+    public static Performable abandoned() {
+        return Task.where(
+                "{0} stops the keepalives",
+                actor -> UseATerminal.as(actor).running(UseATerminal.Task.KEEPALIVE).stop());
+    }
+
+    public static Performable revoked() {
+        return Task.where(
+                "{0} revokes the lease",
+                actor -> {
+                    var terminal = UseATerminal.as(actor);
+                    terminal.run("lease", "revoke", terminal.lease());
+                });
+    }
+}

@@ -1,0 +1,53 @@
+package turtlelab.features.tasks;
+
+import java.util.Map;
+import net.serenitybdd.screenplay.Actor;
+import net.serenitybdd.screenplay.Performable;
+import net.serenitybdd.screenplay.Task;
+import turtlelab.features.abilities.RunTheLab;
+import turtlelab.features.abilities.UseATerminal;
+import turtlelab.features.questions.TheWatchEvents;
+
+/** Tasks that start watches and compact the history. */
+public final class WatchKeys {
+
+    private WatchKeys() {}
+
+    /** Watches for changes after the latest revision, on any node. */
+    public static Performable fromNow(String prefix) {
+        return Task.where(
+                "{0} starts a watch",
+                (Actor actor) ->
+                        watch(actor, prefix, RunTheLab.as(actor).lab().operator().revision()));
+    }
+
+    public static Performable fromTheScenarioStart(String prefix) {
+        return Task.where(
+                "{0} starts a watch in the past",
+                (Actor actor) -> watch(actor, prefix, RunTheLab.as(actor).lab().startRevision()));
+    }
+
+    private static void watch(Actor actor, String prefix, long after) {
+        actor.remember(TheWatchEvents.AFTER_REVISION, after);
+        UseATerminal.as(actor)
+                .begin(
+                        UseATerminal.Task.WATCH,
+                        "watch",
+                        prefix,
+                        "--prefix",
+                        "--rev=" + (after + 1),
+                        "-w",
+                        "fields");
+    }
+
+    /** Compacts up to the latest revision. */
+    public static Performable compactHistory() {
+        return LabOperation.task(
+                "{0} compacts the history",
+                lab ->
+                        lab.operator()
+                                .callOnce(
+                                        "/v3/kv/compaction",
+                                        Map.of("revision", lab.operator().revision())));
+    }
+}

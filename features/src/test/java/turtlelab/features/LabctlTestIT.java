@@ -1,0 +1,161 @@
+package turtlelab.features;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import turtlelab.common.base.ThoroughMode;
+import turtlelab.features.base.ScenarioTimeouts;
+import turtlelab.features.fixture.BuiltPrograms;
+import turtlelab.features.fixture.CommandLineLab;
+
+/** {@code labctl test} through its launcher, in a folder outside the checkout. */
+class LabctlTestIT {
+    private static final String MARKUP = "<img src=x onerror=alert(1)>";
+
+    private CommandLineLab lab;
+
+    @TempDir Path folder;
+
+    @BeforeEach
+    void create() throws IOException {
+        BuiltPrograms.program("features/bin/turtlelab-test");
+        lab = new CommandLineLab(folder, "127.47.1");
+    }
+
+    @AfterEach
+    void remove() throws Exception {
+        lab.close();
+    }
+
+    private String command(String scenarios) throws IOException {
+        Files.writeString(folder.resolve("my.feature"), "Feature: Mine\n" + scenarios);
+        return "test my.feature --timeout-factor " + ScenarioTimeouts.ofSeconds(1).toSeconds();
+    }
+
+    @Test
+    void aWrongValueFailsWithBothValuesAndAReportThatKeepsThemText() throws Exception {
+        var result =
+                lab.run(
+                        command(
+                                """
+                                Scenario: X
+                                  Given a healthy lab of 1 turtle
+                                  When the fault "clock-offset turtle1 +1m" is injected
+                                  And billing puts "X" = "gold X"
+                                  Then billing reads "X" = "silver"
+                                """
+                                        .replace("X", MARKUP)));
+
+        assertThat(result.exitCode()).as(result.output()).isEqualTo(7);
+        assertThat(result.output()).contains("\"silver\"", "was \"gold ", "0 passed, 1 failed");
+        assertThat(folder.resolve("labctl-report/junit.xml")).content().contains("failures=\"1\"");
+        assertThat(lab.script("cat labctl-report/*.html"))
+                .contains("turtle1.log", "injected: clock-offset turtle1", "&#60;img src=x")
+                .doesNotContainIgnoringCase("<img src=x");
+    }
+
+    @Test
+    void theRunningLabKeepsItsDataAndItsOwnFaults() throws Exception {
+        lab.script(
+                "labctl up; labctl ctl --command-timeout 60s put colour red; labctl fault add delay"
+                        + " turtle1 1ms");
+        var command =
+                command(
+                        """
+                        Scenario: Overwrites a key
+                          Given a healthy lab
+                          When Ada puts "colour" = "blue"
+                          And Ada puts "shape" = "round"
+                          And the fault "isolate turtle2" is injected
+                          And turtle3 is killed
+                        Scenario: Would delete data
+                          Given a healthy lab
+                          When the fault "wipe all" is injected
+                        Scenario: Needs another size
+                          Given a healthy lab of 5 turtles
+                        """);
+
+        assertThat(lab.succeed(command + " --running --no-html"))
+                .contains("1 passed, 0 failed, 2 skipped");
+        assertThat(lab.succeed("status"))
+                .contains("delay turtle1")
+                .doesNotContain("isolate", "kill");
+        assertThat(lab.script("labctl ctl --command-timeout 60s get '' --prefix"))
+                .isEqualTo("colour\nred\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TERM", "KILL"})
+    void aSignalLeavesNoLabAndNoCommandBehind(String signal) throws Exception {
+        var run =
+                lab.start(
+                        command(
+                                """
+                                Scenario: Waits
+                                  Given a healthy lab of 1 turtle
+                                  When I run 'echo "$LAB_DIR" >new; mv new dir; sleep 600'
+                                """));
+        lab.await(() -> Files.exists(folder.resolve("dir")));
+        var processes = run.descendants().toList();
+        var temporary = Path.of(Files.readString(folder.resolve("dir")).strip());
+        assertThat(temporary).isDirectory();
+
+        if (signal.equals("TERM")) {
+            run.destroy();
+            assertThat(lab.finish(run).output()).contains("interrupted");
+            assertThat(temporary).doesNotExist();
+        } else {
+            run.children()
+                    .filter(it -> it.info().commandLine().orElse("").contains("java"))
+                    .forEach(ProcessHandle::destroyForcibly);
+            lab.await(() -> !Files.exists(temporary));
+        }
+        lab.await(() -> processes.stream().allMatch(it -> it.info().command().isEmpty()));
+    }
+
+    @Test
+    void stepsFromAJarRunBesideTheLibrary() throws Exception {
+        Files.writeString(
+                folder.resolve("Steps.java"),
+                """
+                package mine;
+                public class Steps {
+                    @io.cucumber.java.en.Then("my service has endpoints")
+                    public void check() {
+                        System.out.println("at " + System.getProperty("ETCDCTL_ENDPOINTS"));
+                    }
+                }
+                """);
+        lab.script(
+                "%1$s/bin/javac -proc:none -cp %2$s -d . Steps.java; %1$s/bin/jar cf mine.jar mine"
+                        .formatted(
+                                System.getProperty("java.home"),
+                                Path.of("target/turtlelab-test.jar").toAbsolutePath()));
+        var command =
+                command(
+                        "Scenario: Own\n"
+                                + "Given a healthy lab of 1 turtle\n"
+                                + "Then my service has endpoints");
+
+        assertThat(lab.succeed(command + " --no-html --jar mine.jar --glue mine"))
+                .contains("at http://127.0.");
+    }
+
+    @Test
+    void theExampleLosesADepositOnlyWithoutAFencingToken() throws Exception {
+        ThoroughMode.only("two labs, and leases that must expire");
+        var examples = Path.of("examples/fencing").toAbsolutePath();
+
+        assertThat(lab.run("test --no-html --timeout-factor 2 " + examples).output())
+                .contains("but: was \"110\"", "1 passed, 1 failed", "Failed: The lock holder")
+                .containsPattern("Failed: .*unfenced.feature");
+    }
+}

@@ -1,0 +1,108 @@
+package turtlelab.features;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.base.Json;
+import turtlelab.features.base.ScenarioTimeouts;
+import turtlelab.features.fixture.BuiltPrograms;
+import turtlelab.features.fixture.CommandLineLab;
+import turtlelab.junit.TurtleCluster;
+import turtlelab.labctl.client.KeyValueClient;
+import turtlelab.labctl.client.NodeClient;
+
+/** The JUnit extension, on this checkout's labctl. */
+class TurtleClusterIT {
+    static {
+        System.setProperty(
+                "turtlelab.labctl", BuiltPrograms.program("labctl/bin/labctl").toString());
+    }
+
+    @RegisterExtension static final TurtleCluster CLUSTER = TurtleCluster.of(3);
+
+    private static NodeClient client(URI endpoint) {
+        return new NodeClient(endpoint.toString(), ScenarioTimeouts.ofSeconds(10));
+    }
+
+    @Test
+    void aKilledNodeComesBackOnItsPortWithItsData() {
+        var leader = CLUSTER.leader();
+        var node = client(CLUSTER.endpoints().get(CLUSTER.nodes().indexOf(leader)));
+        assertThat(node.status().toOptional().orElseThrow().isLeader()).isTrue();
+        var keys = new KeyValueClient(node);
+        assertThat(keys.put("plan", "gold").toOptional()).isPresent();
+
+        CLUSTER.kill(leader);
+        assertThat(node.health().toOptional()).isEmpty();
+        CLUSTER.restart(leader);
+
+        assertThat(keys.get("plan", KeyValueClient.Consistency.LINEARIZABLE).toOptional())
+                .contains(Optional.of("gold"));
+    }
+
+    @Test
+    void aFaultLastsUntilItIsHealed() {
+        var node = client(CLUSTER.endpoints().getFirst());
+
+        CLUSTER.inject("isolate turtle1");
+        assertThat(node.health().toOptional()).isEmpty();
+        CLUSTER.heal();
+
+        assertThat(node.health().toOptional()).isPresent();
+        assertThatThrownBy(() -> CLUSTER.inject("explode all")).hasMessageContaining("explode");
+    }
+
+    @Test
+    void anotherJvmGetsOtherAddressesAndLeavesNothingWhenKilled(@TempDir Path folder)
+            throws Exception {
+        var lab = new CommandLineLab(folder, "127.47.2");
+        lab.export("CLASSPATH", System.getProperty("java.class.path"));
+        var script =
+                "exec %s/bin/java -XX:TieredStopAtLevel=1 -Dturtlelab.labctl=labctl"
+                        + " -Djava.io.tmpdir=. '%s'";
+        var other =
+                lab.startScript(
+                        script.formatted(System.getProperty("java.home"), OtherJvm.class.getName()),
+                        "output");
+        Path temporary;
+        try {
+            lab.await(() -> lab.output().endsWith("}\n"));
+            var variables = Json.read(lab.output());
+            temporary = Path.of(variables.path("LAB_DIR").asText());
+            assertThat(temporary).isDirectory();
+            assertThat(URI.create(variables.path("ETCDCTL_ENDPOINTS").asText()))
+                    .isNotIn(CLUSTER.endpoints());
+        } finally {
+            other.destroyForcibly();
+        }
+
+        lab.await(() -> !Files.exists(temporary));
+    }
+
+    /** Starts a cluster as JUnit would, and waits to be killed. */
+    static final class OtherJvm {
+        static void main() throws IOException {
+            var cluster = TurtleCluster.of(1);
+            cluster.beforeAll(
+                    (ExtensionContext)
+                            Proxy.newProxyInstance(
+                                    OtherJvm.class.getClassLoader(),
+                                    new Class<?>[] {ExtensionContext.class},
+                                    (_, _, _) -> "id"));
+            System.out.println(Json.write(cluster.environment()));
+            var _ = System.in.read();
+        }
+
+        private OtherJvm() {}
+    }
+}

@@ -1,0 +1,179 @@
+package turtlelab.features.joining;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import turtlelab.common.base.Clock;
+import turtlelab.common.client.ClientConfig;
+import turtlelab.common.client.ClientCredentials;
+import turtlelab.common.client.GatewayCluster;
+import turtlelab.common.client.GatewayException;
+import turtlelab.common.client.RemoteMember;
+import turtlelab.common.discovery.DiscoveryUrl;
+import turtlelab.common.discovery.V2DiscoveryRegistry;
+import turtlelab.common.http.SimpleHttp;
+import turtlelab.common.membership.join.JoinJournal;
+import turtlelab.common.membership.join.JoinRequest;
+import turtlelab.common.membership.join.JoinResult;
+import turtlelab.common.membership.join.JoinStrategy;
+import turtlelab.common.membership.join.Joiner;
+import turtlelab.common.membership.join.LearnerPromotion;
+import turtlelab.common.membership.join.MemberSources;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.features.base.ScenarioTimeouts;
+import turtlelab.features.lab.RunSettings;
+import turtlelab.labctl.discovery.DiscoveryServer;
+import turtlelab.labctl.discovery.DiscoveryTokenStore;
+import turtlelab.labctl.lab.BootstrapConfig;
+import turtlelab.labctl.lab.Engine;
+import turtlelab.labctl.lab.LabFile;
+import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.ProgramLocator;
+import turtlelab.labctl.lab.action.DownAction;
+import turtlelab.labctl.lab.action.StartAction;
+import turtlelab.labctl.render.ProgressReporter;
+
+/**
+ * A fixture with a discovery service, one token, and nodes that know only its URL. It always runs
+ * as local processes, on addresses separate from other scenarios. Not thread-safe.
+ */
+public final class DiscoveryLabFixture implements AutoCloseable {
+    /** Both engines may run at once. */
+    private static final String ADDRESS =
+            RunSettings.current().lab().engine() == Engine.TURTLED ? "127.0.92." : "127.0.93.";
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    /** For a service that has just started in this process while other labs run. */
+    private static final Duration FIRST_RESPONSE_TIMEOUT = ScenarioTimeouts.ofSeconds(20);
+
+    private static final Duration HEALTHY_WITHIN = Duration.ofSeconds(60);
+    private static final Duration PROMOTE_TIMEOUT = Duration.ofSeconds(40);
+    private static final Duration LISTED_WITHIN = Duration.ofSeconds(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final Duration DOWN_WITHIN = Duration.ofSeconds(5);
+    private static final int CLIENT_PORT = 2379;
+
+    private final DiscoveryServer service;
+    private final String token;
+    private final LiveLab lab;
+
+    /** Opens the service and makes a token for so many nodes. */
+    public DiscoveryLabFixture(int size) throws IOException {
+        var settings = new DiscoveryTokenStore.Settings(Duration.ofHours(1), Duration.ZERO);
+        service =
+                DiscoveryServer.open(
+                        new InetSocketAddress(ADDRESS + 100, 0),
+                        "",
+                        new DiscoveryTokenStore(settings, Clock.SYSTEM),
+                        DiscoveryServer.Faults.NONE,
+                        Clock.SYSTEM);
+        var request = SimpleHttp.Request.get(service.url() + "/new?size=" + size);
+        token = SimpleHttp.send(request, FIRST_RESPONSE_TIMEOUT).body();
+        var home = ProgramLocator.home().orElse(Path.of(".."));
+        var nodes = IntStream.rangeClosed(1, size).mapToObj(DiscoveryLabFixture::node).toList();
+        var file = LabFile.read(home.resolve(LabFile.NAME));
+        lab =
+                LiveLab.on(
+                        file.withDriver("local")
+                                .withEngine(RunSettings.current().lab().engine())
+                                .withNodes(nodes),
+                        new LabFolder(
+                                home.resolve(
+                                        "features/target/token-lab-"
+                                                + RunSettings.current().lab().engine())));
+    }
+
+    /** Starts the nodes at once, and waits until all are healthy. */
+    public void startAll() throws InterruptedException {
+        var nodes = lab.lab().nodes();
+        new DownAction(lab, ProgressReporter.silent(), DOWN_WITHIN)
+                .run(); // what an earlier run has left
+        lab.prepare(_ -> {});
+        lab.folder().record(lab.lab());
+        lab.create(nodes, _ -> {});
+        for (var node : nodes) {
+            lab.provision(node, BootstrapConfig.discovery(Map.of("ETCD_DISCOVERY", token)));
+        }
+        new StartAction(lab, ProgressReporter.silent(), HEALTHY_WITHIN).run(nodes);
+    }
+
+    private static NodeSpec node(int number) {
+        return new NodeSpec("turtle" + number, ADDRESS + number, "10.0.92." + number);
+    }
+
+    /** Joins one more node with this strategy, and starts it if it is admitted. */
+    public JoinResult join(String strategy, int maxMembers) throws InterruptedException {
+        var node = node(lab.lab().nodes().size() + 1);
+        var localNode =
+                new JoinRequest.LocalNode(
+                        node.name(), List.of(lab.urls(node).peer()), true, Optional.empty());
+        var options =
+                new JoinRequest.Options(JoinStrategy.parse(strategy).orElseThrow(), true, false);
+        var limits =
+                new JoinRequest.Limits(maxMembers, CLIENT_PORT, Duration.ofMillis(600), TIMEOUT);
+        var registry = new V2DiscoveryRegistry(DiscoveryUrl.parse(token));
+        var joiner =
+                new Joiner(
+                        MemberSources.service(registry, token),
+                        new JoinRequest(localNode, options, limits, ClientCredentials.NONE),
+                        Clock.SYSTEM,
+                        new JoinJournal());
+        var result = joiner.run();
+        if (result instanceof JoinResult.Join joined) {
+            start(node, joined);
+        }
+        return result;
+    }
+
+    private void start(NodeSpec node, JoinResult.Join joined) throws InterruptedException {
+        lab.createJoining(node, joined.initialCluster());
+        lab.launch(node);
+        var why =
+                LearnerPromotion.of(joined, ClientConfig.of(List.of(), TIMEOUT), Clock.SYSTEM)
+                        .await(joined.id(), PROMOTE_TIMEOUT);
+        if (why.isPresent()) {
+            throw new AssertionError(node.name() + " gets no vote: " + why.get());
+        }
+    }
+
+    /**
+     * The number of started voting members, once it is as expected or the wait times out. An etcd
+     * 3.4 member reports only its local view.
+     */
+    public long voters(int expected) throws IOException, GatewayException, InterruptedException {
+        var begin = Clock.SYSTEM.nanos();
+        var voters = voters();
+        while (voters != expected && Clock.SYSTEM.since(begin).compareTo(LISTED_WITHIN) < 0) {
+            Clock.SYSTEM.pause(POLL_INTERVAL);
+            voters = voters();
+        }
+        return voters;
+    }
+
+    private long voters() throws IOException, GatewayException {
+        var cluster = new GatewayCluster(List.of(lab.endpoints().split(",")), TIMEOUT);
+        return cluster.members().stream()
+                .filter(RemoteMember::started)
+                .filter(it -> !it.learner())
+                .count();
+    }
+
+    /** How many the service lists. */
+    public int listed() throws IOException {
+        var body = SimpleHttp.send(SimpleHttp.Request.get(token), TIMEOUT).body();
+        return body.split("\"value\"", -1).length - 1;
+    }
+
+    @Override
+    public void close() throws InterruptedException {
+        new DownAction(lab, ProgressReporter.silent(), DOWN_WITHIN).run();
+        service.close();
+    }
+}

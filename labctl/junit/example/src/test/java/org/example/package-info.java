@@ -1,0 +1,2 @@
+/** A sample test with the JUnit extension and jetcd. */
+package org.example;

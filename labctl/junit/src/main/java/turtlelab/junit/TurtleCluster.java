@@ -1,0 +1,173 @@
+package turtlelab.junit;
+
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/**
+ * A JUnit 5 extension that runs an etcd-compatible cluster as local processes, on addresses that no
+ * other cluster has.
+ *
+ * <pre>
+ * &#64;RegisterExtension static final TurtleCluster CLUSTER = TurtleCluster.of(3);
+ * </pre>
+ *
+ * <p>A static field gives one cluster to its class; it keeps its data, and is healed after each
+ * test. An instance field gives each test a new cluster. The cluster is removed afterwards, also if
+ * the JVM is killed. Test classes may run in parallel; tests that share a cluster may not.
+ *
+ * <p>It runs the {@code labctl} on the PATH, or the one that the system property {@code
+ * turtlelab.labctl} names. Methods return once their effect is in place. If labctl fails, they
+ * throw {@link IllegalStateException} with its message.
+ */
+public final class TurtleCluster
+        implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
+
+    private static final Pattern NAME_OR_ROLE =
+            Pattern.compile("\"(name|role)\"\\s*:\\s*\"([^\"]*)\"");
+
+    private final List<String> arguments;
+    private volatile @Nullable TemporaryLabProcess lab;
+    private volatile String owner = "";
+    private volatile boolean needsHealing;
+
+    private TurtleCluster(List<String> arguments) {
+        this.arguments = arguments;
+    }
+
+    /**
+     * Describes a cluster, which JUnit starts.
+     *
+     * @param nodes 1, 3, 5 or 7
+     * @param options those of {@code labctl temporary}, such as {@code --engine=etcd}, {@code
+     *     --tls} and {@code --set=election-timeout=500}
+     */
+    public static TurtleCluster of(int nodes, String... options) {
+        var arguments = new ArrayList<>(List.of("temporary", String.valueOf(nodes)));
+        arguments.addAll(List.of(options));
+        return new TurtleCluster(arguments);
+    }
+
+    /** The names of the nodes: {@code turtle1}, {@code turtle2} and so on. */
+    public List<String> nodes() {
+        return lab().values("LAB_NODES");
+    }
+
+    /** The client URLs, in the order of {@link #nodes}. They do not change at a restart. */
+    public List<URI> endpoints() {
+        return lab().values("ETCDCTL_ENDPOINTS").stream().map(URI::create).toList();
+    }
+
+    /**
+     * The variables for a child process: {@code ETCDCTL_ENDPOINTS}, and with TLS the PEM files
+     * {@code ETCDCTL_CACERT}, {@code ETCDCTL_CERT} and {@code ETCDCTL_KEY}.
+     */
+    public Map<String, String> environment() {
+        return lab().variables();
+    }
+
+    /** The name of the node that leads now. It throws if there is none, as during an election. */
+    public String leader() {
+        var status = lab().run(List.of("status", "--json")).output();
+        var name = "";
+        for (var field = NAME_OR_ROLE.matcher(status); field.find(); ) {
+            if (field.group(1).equals("name")) {
+                name = field.group(2);
+            } else if (field.group(2).equals("leader")) {
+                return name;
+            }
+        }
+        throw new IllegalStateException("the cluster has no leader: " + status);
+    }
+
+    /** Kills a node with SIGKILL. Its data is kept. The name {@code leader} selects the leader. */
+    public void kill(String node) {
+        change(List.of("kill", node));
+    }
+
+    /** Stops a node gracefully if it runs, and starts it again with the same data and port. */
+    public void restart(String node) {
+        change(List.of("restart", node));
+    }
+
+    /**
+     * Injects a fault, even if it breaks the quorum.
+     *
+     * @param fault in the syntax of {@code labctl fault add}: {@code isolate leader}, {@code delay
+     *     all 100ms}
+     */
+    public void inject(String fault) {
+        var arguments = new ArrayList<>(List.of("fault", "add", "--force"));
+        arguments.addAll(List.of(fault.strip().split("\\s+", -1)));
+        change(arguments);
+    }
+
+    /** Heals all faults, starts the nodes that are down, and waits until all are healthy. */
+    public void heal() {
+        lab().run(List.of("fault", "heal", "--all")).requireSuccess();
+        lab().run(List.of("up")).requireSuccess();
+        needsHealing = false;
+    }
+
+    private void change(List<String> command) {
+        needsHealing = true;
+        lab().run(command).requireSuccess();
+    }
+
+    private TemporaryLabProcess lab() {
+        var running = lab;
+        if (running == null) {
+            throw new IllegalStateException(
+                    "the cluster is not running: annotate its field with @RegisterExtension, and"
+                            + " use it in tests or @Before methods");
+        }
+        return running;
+    }
+
+    @Override
+    public void beforeAll(ExtensionContext context) {
+        start(context);
+    }
+
+    @Override
+    public void beforeEach(ExtensionContext context) {
+        start(context);
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) {
+        stop(context);
+        if (lab != null && needsHealing) {
+            heal();
+        }
+    }
+
+    @Override
+    public void afterAll(ExtensionContext context) {
+        stop(context);
+    }
+
+    /** The outermost class or test that uses the cluster owns it. */
+    private synchronized void start(ExtensionContext context) {
+        if (lab == null) {
+            lab = TemporaryLabProcess.start(arguments);
+            owner = context.getUniqueId();
+        }
+    }
+
+    private synchronized void stop(ExtensionContext context) {
+        var running = lab;
+        if (running != null && owner.equals(context.getUniqueId())) {
+            lab = null;
+            running.close();
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package turtlelab.labctl.cli.lifecycle;
+
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import turtlelab.common.base.Json;
+import turtlelab.labctl.cli.support.ClientVariables;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.NodeCountOption;
+import turtlelab.labctl.cli.support.TimeoutOption;
+import turtlelab.labctl.lab.RelayMode;
+import turtlelab.labctl.lab.action.TemporaryLab;
+import turtlelab.labctl.lab.action.UpAction;
+
+/** {@code labctl temporary}. */
+@Command(
+        name = "temporary",
+        header = "Run a lab on free addresses until standard input is closed.",
+        description =
+                "For test fixtures in any language. Once the cluster is healthy, it prints lines of"
+                    + " NAME=VALUE and an empty line. `--lab $LAB_DIR` points other commands at the"
+                    + " lab. It is removed however this command ends.",
+        footer = {"%nExamples:", "  labctl temporary", "  labctl temporary 5 --tls --json"})
+public final class TemporaryCommand implements Callable<Integer> {
+
+    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin private final TemporaryLabOptions temporary = new TemporaryLabOptions();
+    @Mixin private final NodeCountOption count = new NodeCountOption();
+    @Mixin private final TimeoutOption timeout = new TimeoutOption();
+
+    @Parameters(arity = "0..1", paramLabel = "N", description = "The same as --nodes N.")
+    private String nodes = "";
+
+    @Option(names = "--json", description = "Print the variables as one line of JSON.")
+    private boolean json;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var template = temporary.template(options, count.or(nodes));
+        var streams = options.session().streams();
+        try (var progress = options.session().terminal().progress(streams);
+                var _ = TemporaryLab.closedAtCtrlC(progress);
+                var lab = TemporaryLab.open(template)) {
+            new UpAction(lab.live(), progress, timeout.limit(lab.live())).run(RelayMode.PEERS);
+            var variables = ClientVariables.of(lab.live());
+            if (json) {
+                streams.out().println(Json.write(variables));
+            } else {
+                variables.forEach((name, value) -> streams.out().println(name + "=" + value));
+                streams.out().println();
+            }
+            streams.out().flush();
+            awaitEnd(streams.in());
+        }
+        return ExitCodes.OK;
+    }
+
+    /** Reads on another thread, since Ctrl-C cannot interrupt a read. */
+    private static void awaitEnd(InputStream in) throws InterruptedException {
+        var reader = new FutureTask<>(() -> in.transferTo(OutputStream.nullOutputStream()));
+        Thread.ofPlatform().daemon().name("stdin").start(reader).join();
+    }
+}

@@ -1,0 +1,48 @@
+package turtlelab.labctl.cli.lifecycle;
+
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import turtlelab.drivers.Drivers;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.cli.support.SetOptions;
+import turtlelab.labctl.lab.Lab;
+
+/** The options that, with {@code lab.yaml}, describe a temporary lab. */
+public final class TemporaryLabOptions {
+
+    @Mixin private final SetOptions set = new SetOptions();
+    @Mixin private final BinaryOption binary = new BinaryOption();
+
+    @Option(names = "--tls", description = "Require mutual TLS on all ports.")
+    private boolean tls;
+
+    public boolean isGiven() {
+        return tls || set.isGiven() || binary.isGiven();
+    }
+
+    /**
+     * The lab to copy to free addresses.
+     *
+     * @throws LabException if this machine cannot run it
+     */
+    public Lab template(LabOptions options, Optional<Integer> count) {
+        var lab = options.template();
+        var unmet = Drivers.unmetRequirement(lab.driver(), options.session().environment());
+        if (unmet.isPresent()) {
+            throw OptionValues.invalid(unmet.get());
+        }
+        lab = count.isPresent() ? lab.withNodes(count.get()) : lab;
+        for (var node : lab.nodes()) { // a path in lab.yaml is relative to that file
+            var path = lab.binary(node).filter(it -> it.contains("/"));
+            if (path.isPresent()) {
+                var absolute = options.folder().path().resolveSibling(path.get());
+                lab = lab.withBinary(List.of(node), absolute.toString());
+            }
+        }
+        lab = set.withSettings(lab.withTls(tls || lab.tls()), lab.nodes());
+        return binary.applyTo(lab, lab.nodes(), options.session());
+    }
+}

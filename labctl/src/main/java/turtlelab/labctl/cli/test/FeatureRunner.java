@@ -1,0 +1,17 @@
+package turtlelab.labctl.cli.test;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import turtlelab.labctl.cli.support.CliSession;
+
+/**
+ * A service that runs Gherkin features. Its implementation is not in labctl's jar, because Cucumber
+ * and Serenity are larger than all other commands together.
+ */
+public interface FeatureRunner {
+
+    /** Returns the exit code. */
+    int run(TestPlan plan, CliSession session) throws IOException, InterruptedException;
+
+    void listSteps(boolean json, PrintStream out);
+}

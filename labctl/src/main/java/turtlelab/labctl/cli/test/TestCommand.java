@@ -1,0 +1,144 @@
+package turtlelab.labctl.cli.test;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+import turtlelab.drivers.exec.CtrlCHandler;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.local.ExitWatchdog;
+import turtlelab.labctl.cli.lifecycle.TemporaryLabOptions;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.lab.ProgramLocator;
+
+/** {@code labctl test}. */
+@Command(
+        name = "test",
+        header = "Run Gherkin features against a cluster.",
+        description =
+                "Without an argument it runs the shipped health, member-add and failure features."
+                    + " Scenarios get a temporary lab like that of lab.yaml. A feature file can run"
+                    + " commands, so read it first. Exits with 7 if a scenario failed, and with 8"
+                    + " if all were skipped.",
+        footer = {
+            "%nExamples:",
+            "  labctl test",
+            "  labctl test --steps",
+            "  labctl test billing.feature --engine etcd --tls",
+            "  labctl test --running           on the machines of `vagrant up`"
+        })
+public final class TestCommand implements Callable<Integer> {
+    private static final int MAX_TIMEOUT_FACTOR = 99;
+
+    @Mixin private final SelectionOptions selection = new SelectionOptions();
+    @Mixin private final LabOptions options = new LabOptions();
+    @Mixin private final TemporaryLabOptions temporary = new TemporaryLabOptions();
+
+    @Spec private @Nullable CommandSpec spec;
+
+    @Option(
+            names = "--running",
+            description =
+                    "Use the running lab. Its data is kept and injected faults are healed;"
+                            + " scenarios that would change more are skipped.")
+    private boolean running;
+
+    @Option(names = "--steps", description = "List the steps, and run nothing.")
+    private boolean steps;
+
+    @Option(names = "--dry-run", description = "Check the features, and start no lab.")
+    private boolean dryRun;
+
+    @Option(
+            names = "--report",
+            paramLabel = "DIR",
+            description = "Where index.html and junit.xml go (default: labctl-report).")
+    private Path report = Path.of("labctl-report");
+
+    @Option(names = "--no-html", description = "Do not render the Serenity report.")
+    private boolean noHtml;
+
+    @Option(
+            names = "--timeout-factor",
+            paramLabel = "N",
+            description = "Multiply all timeouts, for slow machines: 1 to 99.")
+    private int timeoutFactor = 1;
+
+    @Option(names = "--json", description = "Print the results as JSON.")
+    private boolean json;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var plan = steps ? Optional.<TestPlan>empty() : Optional.of(plan());
+        var runner = ServiceLoader.load(FeatureRunner.class).findFirst();
+        try {
+            if (runner.isEmpty()) {
+                return runInTestRunner();
+            }
+            if (plan.isPresent()) {
+                return runner.get().run(plan.get(), options.session());
+            }
+            runner.get().listSteps(json, options.session().streams().out());
+            return ExitCodes.OK;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private TestPlan plan() {
+        var folder = options.session().folder();
+        var selected = selection.resolve(folder);
+        if (timeoutFactor < 1 || timeoutFactor > MAX_TIMEOUT_FACTOR) {
+            throw OptionValues.invalid(
+                    "--timeout-factor %d: use 1 to %d"
+                            .formatted(timeoutFactor, MAX_TIMEOUT_FACTOR));
+        }
+        var output = new TestPlan.Output(folder.resolve(report).normalize(), !noHtml, json, dryRun);
+        if (!running) {
+            var template = temporary.template(options, Optional.empty());
+            return new TestPlan(selected, template, Optional.empty(), timeoutFactor, output);
+        }
+        if (temporary.isGiven()) {
+            throw OptionValues.invalid(
+                    "--running takes the lab as it is: leave out --tls, --set and --binary");
+        }
+        var lab = options.existing();
+        lab.faultDaemon().requireFullSpeed("scenarios would time out");
+        return new TestPlan(selected, lab.lab(), Optional.of(lab), timeoutFactor, output);
+    }
+
+    /** Repeats this command in the labctl that has a {@link FeatureRunner}. */
+    private int runInTestRunner() throws IOException {
+        var launcher =
+                ProgramLocator.testRunner()
+                        .orElseThrow(
+                                () ->
+                                        OptionValues.invalid(
+                                                "`labctl test` needs the package turtlelab-test,"
+                                                    + " which has Cucumber and Serenity: install"
+                                                    + " it"));
+        var args = new ArrayList<>(List.of(launcher.toString()));
+        args.addAll(
+                Objects.requireNonNull(spec).root().commandLine().getParseResult().originalArgs());
+        var builder = new ProcessBuilder(args).directory(options.session().folder().toFile());
+        builder.environment().putAll(options.session().environment());
+        var child = builder.inheritIO().start();
+        try (var _ = ExitWatchdog.start(ShellCommand.of("sh", "-c", "kill " + child.pid()));
+                var _ = CtrlCHandler.interruptsThisThread(child::destroy)) {
+            return child.onExit().join().exitValue(); // also after Ctrl-C, until it has cleaned up
+        }
+    }
+}

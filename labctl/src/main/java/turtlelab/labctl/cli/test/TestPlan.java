@@ -1,0 +1,39 @@
+package turtlelab.labctl.cli.test;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import turtlelab.labctl.lab.Lab;
+import turtlelab.labctl.lab.LiveLab;
+
+/**
+ * A validated request to run features.
+ *
+ * @param lab the running lab's configuration, or the template of temporary labs
+ * @param runningLab empty to use temporary labs
+ */
+public record TestPlan(
+        Selection selection,
+        Lab lab,
+        Optional<LiveLab> runningLab,
+        int timeoutFactor,
+        Output output) {
+
+    /**
+     * The scenarios to run, and the user's own steps.
+     *
+     * @param features file URIs, each with optional line numbers; empty for the shipped features
+     * @param tags a tag expression, or empty
+     * @param name a regular expression for scenario names, or empty
+     * @param glue the packages to search for steps in the jars
+     */
+    public record Selection(
+            List<String> features, String tags, String name, List<Path> jars, List<String> glue) {}
+
+    /**
+     * What the run produces.
+     *
+     * @param dryRun whether it only checks the features
+     */
+    public record Output(Path report, boolean html, boolean json, boolean dryRun) {}
+}
