@@ -100,7 +100,8 @@ public final class V2History {
             if (oldest == newest) {
                 break; // One event is always kept.
             }
-            var dropped = slot(oldest++);
+            var dropped = slot(oldest);
+            ring[Math.floorMod(oldest++, MAX_EVENTS)] = null; // frees its values
             characters -= dropped == null ? 0 : dropped.characters();
         }
         put(slot);
@@ -111,7 +112,7 @@ public final class V2History {
         characters += slot.characters();
     }
 
-    /** Null when it was never written or has been written over. */
+    /** Null when it was never written or has been dropped. */
     private @Nullable Slot slot(long index) {
         var slot = ring[Math.floorMod(index, MAX_EVENTS)];
         return slot != null && slot.index == index ? slot : null;

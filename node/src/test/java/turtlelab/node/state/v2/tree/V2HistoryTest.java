@@ -66,6 +66,16 @@ class V2HistoryTest {
     }
 
     @Test
+    void anEventThatWasDroppedForItsSizeIsNoLongerReachable() {
+        var large = "x".repeat((int) V2History.MAX_CHARACTERS);
+        set("/a", large);
+        var moment = tree.view();
+        set("/b", large);
+        assertThat(moment.next(new V2WatchFilter("/a", false), 1))
+                .isInstanceOf(V2WatchResult.Cleared.class);
+    }
+
+    @Test
     void largeValuesAreForgottenSooner() {
         var large = "x".repeat((int) V2History.MAX_CHARACTERS / 4);
         set("/a", large);
