@@ -31,6 +31,7 @@ class ManualIT {
         BuiltPrograms.program("node/bin/turtled");
         BuiltPrograms.program("labctl/bin/labctl");
         BuiltPrograms.program("labctl/bin/etcdctl");
+        BuiltPrograms.program("features/bin/turtlelab-test");
     }
 
     /** The selected pages, or all. */

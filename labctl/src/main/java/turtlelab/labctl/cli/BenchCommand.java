@@ -142,6 +142,7 @@ final class BenchCommand implements Callable<Integer> {
 
     private void check(WarmBench.Plan plan) {
         OptionValues.atLeast(1, "--rounds", rounds);
+        OptionValues.atLeast(1, "--seconds", seconds);
         if (busy < 0 || busy > MAX_BUSY) {
             throw OptionValues.invalid("--busy %d: use 0 to %d".formatted(busy, MAX_BUSY));
         }
