@@ -1,6 +1,7 @@
 package turtlelab.features.lab;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import turtlelab.drivers.api.NodeSpec;
@@ -41,24 +42,42 @@ public final class MembershipEditor {
     /** Adds the node as a voter, without starting it. */
     public void add(NodeSpec turtle) {
         var url = live.urls(turtle).peer();
-        change("member added: " + turtle.name(), client -> client.addMember(url).map(_ -> true));
+        change(
+                "member added: " + turtle.name(),
+                it -> it.addMember(url),
+                it -> it.members().map(all -> has(all, url)));
     }
 
     /** Adds the node as a learner, without starting it. */
     public void addLearner(NodeSpec turtle) {
         var url = live.urls(turtle).peer();
-        change("learner added: " + turtle.name(), client -> client.addLearner(url).map(_ -> true));
+        change(
+                "learner added: " + turtle.name(),
+                it -> it.addLearner(url),
+                it -> it.learners().map(all -> has(all, url)));
     }
 
     /** Promotes the learner once it has caught up. */
     public void promote(NodeSpec turtle) {
         var id = id(turtle);
-        change("learner promoted: " + turtle.name(), client -> client.promoteMember(id));
+        var url = live.urls(turtle).peer();
+        change(
+                "learner promoted: " + turtle.name(),
+                it -> it.promoteMember(id),
+                it -> it.learners().map(all -> !has(all, url)));
     }
 
     public void remove(NodeSpec turtle) {
         var id = id(turtle);
-        change("member removed: " + turtle.name(), client -> client.removeMember(id));
+        var url = live.urls(turtle).peer();
+        change(
+                "member removed: " + turtle.name(),
+                it -> it.removeMember(id),
+                it -> it.members().map(all -> !has(all, url)));
+    }
+
+    private static boolean has(List<V2MemberInfo> members, String peerUrl) {
+        return members.stream().anyMatch(it -> it.peerUrls().contains(peerUrl));
     }
 
     private String id(NodeSpec turtle) {
@@ -70,8 +89,23 @@ public final class MembershipEditor {
                 .orElseThrow(() -> new AssertionError(turtle.name() + " is not a member"));
     }
 
-    private void change(String event, Function<NodeClient, NodeResult<Boolean>> change) {
-        var _ = ClusterRequests.expect(lab.operator().retry(ACCEPTED_WITHIN, change));
+    /**
+     * A failed request may have been applied, and then a retry fails too, so it checks the result.
+     */
+    private void change(
+            String event,
+            Function<NodeClient, NodeResult<?>> request,
+            Function<NodeClient, NodeResult<Boolean>> isApplied) {
+        Function<NodeClient, NodeResult<Boolean>> attempt =
+                node -> {
+                    var result = request.apply(node).map(_ -> true);
+                    boolean succeeded =
+                            result.toOptional()
+                                    .or(() -> isApplied.apply(node).toOptional())
+                                    .orElse(false);
+                    return succeeded ? new NodeResult.Success<>(true) : result;
+                };
+        var _ = ClusterRequests.expect(lab.operator().retry(ACCEPTED_WITHIN, attempt));
         lab.timeline().add(event);
     }
 
