@@ -63,6 +63,10 @@ final class ReportEscaper {
         return json;
     }
 
+    private static char substitute(char special) {
+        return (char) (PRIVATE_USE + special);
+    }
+
     /** Rewrites a rendered page. */
     static void unmask(Path page) throws IOException {
         var text = new String(Files.readAllBytes(page), UTF_8);

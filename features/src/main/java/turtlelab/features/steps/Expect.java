@@ -1,6 +1,5 @@
 package turtlelab.features.steps;
 
-import static net.serenitybdd.screenplay.GivenWhenThen.seeThat;
 
 import java.time.Duration;
 import java.util.Objects;
@@ -9,6 +8,7 @@ import java.util.function.Supplier;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.Question;
 import org.hamcrest.Matcher;
+import org.hamcrest.MatcherAssert;
 import turtlelab.features.base.Waits;
 
 /** Checks of a question's answer, at once or within a time limit. */
@@ -16,8 +16,9 @@ public final class Expect {
 
     private Expect() {}
 
+    /** Fails the step itself; Serenity's report would fold away the message of a consequence. */
     public static <T> void that(Actor actor, Question<T> question, Matcher<? super T> expected) {
-        actor.should(seeThat(question, expected));
+        MatcherAssert.assertThat(question.getSubject() + ":", question.answeredBy(actor), expected);
     }
 
     /** Polls until the answer matches. Unlike Serenity's {@code eventually}, Ctrl-C ends it. */
