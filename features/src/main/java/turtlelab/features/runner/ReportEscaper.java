@@ -55,10 +55,11 @@ final class ReportEscaper {
             }
         } else if (json.isTextual()) {
             var special = STRUCTURED.contains(field) ? HTML : HTML_OR_MARKDOWN;
+            var lines = json.asText().split("(?=\\R)", 2);
+            lines[0] = lines[0].replace('|', substitute('|')); // a data table begins a line
             return TextNode.valueOf(
-                    special.matcher(json.asText())
-                            .replaceAll(
-                                    it -> Character.toString(PRIVATE_USE + it.group().charAt(0))));
+                    special.matcher(String.join("", lines))
+                            .replaceAll(it -> String.valueOf(substitute(it.group().charAt(0)))));
         }
         return json;
     }

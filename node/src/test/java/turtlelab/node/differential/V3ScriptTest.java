@@ -7,7 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +27,8 @@ class V3ScriptTest {
             List.of(
                     "kv", "txn", "watch", "lease", "queue", "gateway", "upkeep", "members", "cli",
                     "corners", "json", "rare");
+
+    private static final String NOT_COMPARED = "(not compared)";
 
     /** The gateway of etcd 3.5 leaves requests of the other two scripts without a response. */
     static final List<String> SCRIPTS_FOR_3_5 =
@@ -72,12 +76,40 @@ class V3ScriptTest {
         try (var etcd = RealEtcd.start(program.toString(), folder);
                 var scriptRunner = new OracleScriptRunner(etcd)) {
             var differing =
-                    String.join("\n", script.unknownResponses(script.play(scriptRunner, true)));
+                    script
+                            .unknownResponses(script.play(withoutGateway(scriptRunner), true))
+                            .stream()
+                            .filter(it -> !it.contains(NOT_COMPARED))
+                            .collect(Collectors.joining("\n"));
             if (Boolean.getBoolean("v3.record")) {
                 Files.writeString(file("3.5/" + name), differing);
             }
             assertThat(differing).isEqualTo(read("3.5/" + name));
         }
+    }
+
+    /**
+     * Debian's build of 3.5 has another gateway library than etcd's release, and its {@code
+     * Observe} sends nothing. HTTP requests are still sent, since later responses depend on their
+     * writes.
+     */
+    private static OracleScript.Responder withoutGateway(OracleScriptRunner runner) {
+        var streams = new HashMap<String, String>();
+        return request -> {
+            var words = request.getFirst().split(" ", 4);
+            if (words[0].equals("open")) {
+                streams.put(words[1], words[2]);
+            }
+            var target =
+                    words[0].matches("open|talk|close")
+                            ? streams.getOrDefault(words[1], "")
+                            : words[1];
+            if (target.equals("Election/Observe")) {
+                return NOT_COMPARED;
+            }
+            var response = runner.response(request);
+            return target.startsWith("/") ? NOT_COMPARED : response;
+        };
     }
 
     @Test
