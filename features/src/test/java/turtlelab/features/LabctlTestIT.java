@@ -141,9 +141,11 @@ class LabctlTestIT {
                                 Path.of("target/turtlelab-test.jar").toAbsolutePath()));
         var command =
                 command(
-                        "Scenario: Own\n"
-                                + "Given a healthy lab of 1 turtle\n"
-                                + "Then my service has endpoints");
+                        """
+                        Scenario: Own
+                          Given a healthy lab of 1 turtle
+                          Then my service has endpoints
+                        """);
 
         assertThat(lab.succeed(command + " --no-html --jar mine.jar --glue mine"))
                 .contains("at http://127.0.");

@@ -20,7 +20,7 @@ public final class TheLeader {
         return lab.turtles().stream()
                 .map(turtle -> NodeReport.of(lab.live(), turtle))
                 .filter(NodeReport::isLeader)
-                .max(Comparator.comparing(it -> it.status().orElseThrow().term()))
+                .max(Comparator.comparingLong(it -> it.status().orElseThrow().term()))
                 .map(NodeReport::node);
     }
 

@@ -13,7 +13,7 @@ final class NearestSteps {
     static List<String> to(String step, List<String> patterns) {
         var wanted = step.replaceAll("\"[^\"]*\"", "\"\"").replaceAll("\\b[0-9]+\\b", "0");
         return patterns.stream()
-                .sorted(Comparator.comparing(it -> distance(wanted, example(it))))
+                .sorted(Comparator.comparingDouble(it -> distance(wanted, example(it))))
                 .limit(SUGGESTIONS)
                 .toList();
     }

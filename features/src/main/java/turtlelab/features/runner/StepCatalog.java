@@ -96,7 +96,7 @@ final class StepCatalog {
                         type ->
                                 Stream.of(type.getMethods())
                                         .filter(it -> it.isAnnotationPresent(Doc.class))
-                                        .sorted(Comparator.comparing(it -> doc(it).order())));
+                                        .sorted(Comparator.comparingInt(it -> doc(it).order())));
     }
 
     private static Doc doc(AnnotatedElement element) {
