@@ -75,7 +75,7 @@ public final class FaultInjector {
                 preflight.checkQuorum(fault);
             }
             inject(fault);
-            if (fault.kind() == FaultKind.RESTART) {
+            if (fault.kind().isInstant()) {
                 requireHealed(end(fault::equals));
             } else if (fault.until() != Fault.FOREVER) {
                 var timed = fault.startingAt(FaultStore.now()); // injecting may have taken seconds
@@ -104,11 +104,11 @@ public final class FaultInjector {
     }
 
     /**
-     * Removes a fault that the daemon could not apply; other partly applied faults stay until
+     * Removes a fault that could not be applied at all; other partly applied faults stay until
      * healed.
      */
     private void rollBack(Fault fault) {
-        if (fault.kind().needsDaemon()) {
+        if (fault.kind().needsDaemon() || fault.kind() == FaultKind.MOVE_LEADER) {
             store.change(all -> all.filter(it -> it.id() != fault.id()));
         }
     }

@@ -35,6 +35,10 @@ record ProcessFaults(LiveLab lab, ProgressReporter progress) {
         var nodes = fault.nodes().stream().map(lab.lab()::node).toList();
         if (fault.kind() == FaultKind.POWER_LOSS) {
             InParallel.forEach(nodes, this::dropUnsyncedWrites);
+        } else if (fault.kind() == FaultKind.MOVE_LEADER) {
+            new LeaderTransfer(lab).inject();
+        } else if (fault.kind() == FaultKind.REMOVE_MEMBER) {
+            new ReplaceAction(lab, progress, timeout()).removeMembers(nodes);
         }
         if (effect == FaultKind.Effect.TERMINATE || effect == FaultKind.Effect.DAMAGE) {
             InParallel.forEach(

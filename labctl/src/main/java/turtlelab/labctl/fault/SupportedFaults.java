@@ -23,10 +23,9 @@ public record SupportedFaults(LiveLab lab) {
                             ? "every driver but docker"
                             : "the drivers local and netns";
             case CONTROL_SOCKET -> "the engine turtled";
-            case DAMAGE ->
-                    kind == FaultKind.WIPE ? "every lab" : "the drivers local, netns and docker";
+            case DAMAGE -> editsFiles(kind) ? "the drivers local, netns and docker" : "every lab";
             case DNS -> "`labctl dns serve` of this lab";
-            case TERMINATE, SUSPEND ->
+            case TERMINATE, SUSPEND, API ->
                     kind == FaultKind.POWER_LOSS ? "the engine turtled" : "every lab";
         };
     }
@@ -44,10 +43,13 @@ public record SupportedFaults(LiveLab lab) {
             case SUSPEND -> has(DriverCapability.PAUSE);
             case CONTROL_SOCKET -> lab.lab().engine() == Engine.TURTLED;
             case DAMAGE ->
-                    kind == FaultKind.WIPE
-                            || lab.lab().nodes().stream().allMatch(lab::hasLocalFiles);
-            case DNS -> true;
+                    !editsFiles(kind) || lab.lab().nodes().stream().allMatch(lab::hasLocalFiles);
+            case API, DNS -> true;
         };
+    }
+
+    private static boolean editsFiles(FaultKind kind) {
+        return kind == FaultKind.FLIP_BYTE || kind == FaultKind.CUT_TAIL;
     }
 
     public boolean hasFirewall() {

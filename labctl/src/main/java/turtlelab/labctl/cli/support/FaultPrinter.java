@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.fault.model.Fault;
-import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.ProgressReporter;
 
@@ -17,11 +16,7 @@ public final class FaultPrinter {
     private FaultPrinter() {}
 
     public static String line(Fault fault, long now) {
-        return "fault %d: %s, %s"
-                .formatted(
-                        fault.id(),
-                        fault.words(),
-                        fault.kind() == FaultKind.RESTART ? "at once" : fault.remaining(now));
+        return "fault %d: %s, %s".formatted(fault.id(), fault.words(), fault.remaining(now));
     }
 
     /** A line for each active fault, and a warning if the fault daemon is not running. */

@@ -104,7 +104,7 @@ public record Fault(
             return "not healed: " + healError.lines().findFirst().orElseThrow();
         }
         if (until == FOREVER) {
-            return "until healed";
+            return kind.isInstant() ? "at once" : "until healed";
         }
         return isExpiredAt(now)
                 ? "being healed"

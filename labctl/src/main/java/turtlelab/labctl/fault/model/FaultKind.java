@@ -28,6 +28,8 @@ public enum FaultKind {
     WIPE(Effect.DAMAGE, FaultUnit.NONE, "NODES", "killed; its data is deleted"),
     FLIP_BYTE(Effect.DAMAGE, FaultUnit.NONE, "NODES", "killed; one WAL byte is corrupted"),
     CUT_TAIL(Effect.DAMAGE, FaultUnit.NONE, "NODES", "killed; its WAL tail is lost"),
+    REMOVE_MEMBER(Effect.DAMAGE, FaultUnit.NONE, "NODES", "removed while it runs; rejoins as new"),
+    MOVE_LEADER(Effect.API, FaultUnit.NONE, "", "the leader hands over to another voter"),
     CLOCK_OFFSET(Effect.CONTROL_SOCKET, FaultUnit.OFFSET, "NODES +10m", "its wall clock is off"),
     CLOCK_JUMP(
             Effect.CONTROL_SOCKET, FaultUnit.OFFSET, "NODES +1h", "its wall clock keeps jumping"),
@@ -50,6 +52,8 @@ public enum FaultKind {
         /** By turtled's lab control socket. */
         CONTROL_SOCKET,
         DAMAGE,
+        /** By a request to the cluster. */
+        API,
         /** By the lab's name server. */
         DNS
     }
@@ -97,6 +101,11 @@ public enum FaultKind {
 
     boolean isPeriodic() {
         return this == FLAP || this == RESET || this == CLOCK_JUMP;
+    }
+
+    /** Whether it is over as soon as it is injected. */
+    public boolean isInstant() {
+        return this == RESTART || this == MOVE_LEADER;
     }
 
     /** Whether the fault daemon has to maintain it. */

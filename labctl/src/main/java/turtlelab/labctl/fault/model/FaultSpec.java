@@ -95,7 +95,7 @@ public record FaultSpec(
     private void checkOption(String name, String value) {
         boolean fits =
                 switch (name) {
-                    case "for" -> kind != FaultKind.RESTART;
+                    case "for" -> !kind.isInstant();
                     case "every" -> kind.isPeriodic();
                     case "jitter" -> kind == FaultKind.DELAY;
                     case "one-way" ->

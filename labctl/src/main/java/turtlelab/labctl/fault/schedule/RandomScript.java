@@ -10,8 +10,9 @@ import java.util.stream.Stream;
 import turtlelab.labctl.fault.model.FaultSpec;
 
 /**
- * A generator of random fault scripts, deterministic for a seed and kind of lab. The faults
- * preserve quorum and stay within the cluster's guarantees: no fast clock, for example.
+ * A generator of random fault scripts, deterministic for a seed and kind of lab. The faults stay
+ * within the cluster's guarantees: no fast clock, for example. Only those that stop all nodes take
+ * the quorum.
  *
  * @param supported whether the lab supports a fault
  */
@@ -19,10 +20,11 @@ public record RandomScript(long seed, Duration length, Predicate<FaultSpec> supp
 
     public static final String NAME = "random";
 
-    /** Every second fault is one of these, which always have an effect. */
+    /** Every third fault is one of these, which always have an effect. */
     private static final List<String> DISRUPTIVE =
             List.of(
                     "kill leader",
+                    "power-loss leader",
                     "pause leader",
                     "isolate leader",
                     "isolate leader, one-way in",
@@ -31,9 +33,23 @@ public record RandomScript(long seed, Duration length, Predicate<FaultSpec> supp
                     "disk-full leader",
                     "disk-error leader");
 
+    /** Another third restarts the cluster or changes its roles. A pause here outlasts a lease. */
+    private static final List<String> SEVERE =
+            List.of(
+                    "kill all, force",
+                    "power-loss all, force",
+                    "pause leader",
+                    "pause follower",
+                    "remove-member leader",
+                    "remove-member follower",
+                    "wipe follower",
+                    "move-leader");
+
     private static final List<String> OTHERS =
             List.of(
                     "kill follower",
+                    "power-loss follower",
+                    "move-leader",
                     "pause follower",
                     "isolate follower",
                     "isolate follower, one-way in",
@@ -62,12 +78,14 @@ public record RandomScript(long seed, Duration length, Predicate<FaultSpec> supp
         var random = new SplittableRandom(seed);
         var text = new StringBuilder("about: Random faults, seed %d.%n".formatted(seed));
         for (long at = 3, round = 0; round == 0 || at + 4 <= length.toSeconds(); round++) {
-            var fault = pick(round % 2 == 0 ? DISRUPTIVE : OTHERS, random).orElse("kill leader");
-            // etcd 3.4 may expire a lease early if paused for longer than its TTL.
-            int seconds = fault.startsWith("pause") ? 3 : random.nextInt(3, 6);
+            var group = List.of(DISRUPTIVE, SEVERE, OTHERS).get((int) (round % 3));
+            var fault = pick(group, random).orElse("kill leader");
+            boolean isLong = group.equals(SEVERE) && fault.startsWith("pause");
+            int seconds = isLong ? random.nextInt(7, 11) : random.nextInt(3, 6);
             var mild = pick(MILD, random).filter(_ -> random.nextInt(3) == 0);
             for (var each : Stream.concat(mild.stream(), Stream.of(fault)).toList()) {
-                text.append("at %ds: %s, for %ds%n".formatted(at, each, seconds));
+                var end = FaultSpec.parse(each).kind().isInstant() ? "" : ", for " + seconds + "s";
+                text.append("at %ds: %s%s%n".formatted(at, each, end));
             }
             at += seconds + random.nextInt(2, 4);
         }

@@ -76,15 +76,20 @@ public final class ReplaceAction {
      */
     public void run(List<NodeSpec> nodes) throws InterruptedException {
         nodes.forEach(this::requireFullSpeed);
-        for (var node : nodes.stream().skip(1).toList()) {
+        removeMembers(nodes.stream().skip(1).toList());
+        for (var node : nodes) {
+            run(node);
+        }
+    }
+
+    /** Only the first step: removes the nodes' members from the cluster. */
+    public void removeMembers(List<NodeSpec> nodes) throws InterruptedException {
+        for (var node : nodes) {
             var status = LabStatus.settled(lab);
             remove(
                     new MembershipChanger(lab, lab.client(contactNode(status, node)), true),
                     status,
                     node);
-        }
-        for (var node : nodes) {
-            run(node);
         }
     }
 

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.labctl.fault.model.EffectiveFaults;
@@ -71,18 +72,33 @@ class ScriptCatalogTest {
     }
 
     @Test
-    void randomFaultsLeaveAMajority() {
+    void randomFaultsLeaveAMajorityUnlessTheyAreForced() {
         var nodes = List.of("a", "b", "c");
         for (int seed = 0; seed < 20; seed++) {
             var struck = new ArrayList<Fault>();
             for (var step : random(seed).script().steps()) {
                 long now = step.at().toMillis();
-                struck.add(new TargetResolver(nodes).fault(step.spec().orElseThrow(), 1, now));
+                var spec = step.spec().orElseThrow();
+                if (!spec.isForced()) {
+                    struck.add(new TargetResolver(nodes).fault(spec, 1, now));
+                }
                 assertThat(new EffectiveFaults(struck, now).largestGroup(nodes))
                         .as(step.location())
                         .isGreaterThan(1);
             }
         }
+    }
+
+    @Test
+    void randomFaultsIncludeOutagesLongPausesAndChangesOfRoles() {
+        var text = IntStream.range(0, 20).mapToObj(it -> random(it).text()).toList().toString();
+        assertThat(text)
+                .contains(
+                        "kill all",
+                        "power-loss all",
+                        "pause leader, for 10s",
+                        "remove-member",
+                        "move-leader");
     }
 
     @Test
