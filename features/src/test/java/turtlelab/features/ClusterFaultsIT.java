@@ -72,6 +72,22 @@ class ClusterFaultsIT {
     }
 
     @Test
+    void leadershipMovesAndARemovedLeaderRejoinsWithoutAViolation(@TempDir Path folder)
+            throws Exception {
+        var script =
+                Files.writeString(
+                        folder.resolve("roles.yaml"),
+                        "at 2s: move-leader\nat 4s: remove-member leader, for 2s\n");
+        lab.succeed("up");
+        var before = lab.succeed("ctl member list");
+
+        assertThat(lab.succeed("check --workload all --recovery 8s --faults " + script))
+                .contains("move-leader", "healed: remove-member", "Verdict: kept")
+                .containsPattern("Elections: [2-9]");
+        assertThat(lab.succeed("ctl member list")).hasLineCount(3).isNotEqualTo(before);
+    }
+
+    @Test
     void sixEtcdNodesElectALeaderWhileTheSeventhIsIsolated() throws Exception {
         assumeTrue(
                 HostTools.findMissing(System.getenv(), "etcd").isEmpty(), "etcd is not installed");
@@ -119,7 +135,11 @@ class ClusterFaultsIT {
 
     private static String randomFault(SplittableRandom random) {
         var kinds =
-                Stream.of(FaultKind.values()).filter(it -> it.usage().contains("NODES")).toList();
+                Stream.of(FaultKind.values())
+                        .filter(it -> it.usage().contains("NODES"))
+                        .filter(it -> it != FaultKind.REMOVE_MEMBER) // a degraded cluster may
+                        // refuse it
+                        .toList();
         var kind = kinds.get(random.nextInt(kinds.size()));
         var length = kind != FaultKind.RESTART && random.nextBoolean() ? " --for 300ms" : "";
         return kind + " turtle" + random.nextInt(1, 3) + length;

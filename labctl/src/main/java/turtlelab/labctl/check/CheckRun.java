@@ -35,24 +35,55 @@ public final class CheckRun {
         nextReport = Deadline.in(REPORT_INTERVAL, time);
     }
 
+    /** Keeps a begun recording going, and completes it. An interrupt ends the load early. */
+    public void run(Optional<LiveLab> lab, FaultScript script, Options options)
+            throws InterruptedException {
+        if (lab.isPresent()) {
+            try (var monitor = new NodeMonitor(lab.get(), recorder, output);
+                    var _ = new FaultListener(lab.get(), it -> recordFault(it, monitor))) {
+                loadAndCatchUp(() -> runScript(lab.get(), script, options));
+            }
+        } else {
+            loadAndCatchUp(() -> continueFor(options.length().orElseThrow()));
+        }
+        recorder.end();
+    }
+
+    private interface Phase {
+        void run() throws InterruptedException;
+    }
+
+    private void loadAndCatchUp(Phase load) {
+        untilInterrupted(load);
+        output.accept("Waiting for all members to catch up.");
+        untilInterrupted(recorder::catchUp);
+    }
+
+    private void untilInterrupted(Phase phase) {
+        try {
+            phase.run();
+        } catch (InterruptedException _) {
+            recorder.aborted("interrupted by the user");
+        }
+        var _ = Thread.interrupted(); // healing may have left it set
+    }
+
     /** Runs a script, and continues after healing for long enough to see whether writes resume. */
-    public void runScript(LiveLab lab, FaultScript script, Options options)
+    private void runScript(LiveLab lab, FaultScript script, Options options)
             throws InterruptedException {
         var end = Deadline.in(options.length().orElse(ScriptRunner.UNLIMITED), time);
-        try (var _ = new FaultListener(lab, this::recordFault)) {
-            if (!script.steps().isEmpty()) {
-                try {
-                    new ScriptRunner(lab, this::poll).run(script, options.force(), end);
-                } catch (LabException e) { // the history so far is still worth checking
-                    output.accept("The script was aborted: " + e.getMessage());
-                    recorder.aborted(String.valueOf(e.getMessage()));
-                    return;
-                }
-                continueFor(options.recovery().plusSeconds(1));
+        if (!script.steps().isEmpty()) {
+            try {
+                new ScriptRunner(lab, this::poll).run(script, options.force(), end);
+            } catch (LabException e) { // the history so far is still worth checking
+                output.accept("The script was aborted: " + e.getMessage());
+                recorder.aborted(String.valueOf(e.getMessage()));
+                return;
             }
-            if (options.length().isPresent()) {
-                continueFor(end.left());
-            }
+            continueFor(options.recovery().plusSeconds(1));
+        }
+        if (options.length().isPresent()) {
+            continueFor(end.left());
         }
     }
 
@@ -64,7 +95,7 @@ public final class CheckRun {
      */
     public record Options(Optional<Duration> length, Duration recovery, boolean force) {}
 
-    public void continueFor(Duration length) throws InterruptedException {
+    private void continueFor(Duration length) throws InterruptedException {
         for (var end = Deadline.in(length, time); !end.isOver(); time.pause(POLL_INTERVAL)) {
             poll();
         }
@@ -83,10 +114,11 @@ public final class CheckRun {
         }
     }
 
-    private void recordFault(FaultListener.FaultEvent event) {
+    private void recordFault(FaultListener.FaultEvent event, NodeMonitor monitor) {
         if (event.healed()) {
             recorder.healed(event.fault().id());
         } else {
+            monitor.injected(event.fault());
             recorder.injected(event.fault().id(), event.fault().words());
         }
         output.accept(event.toString());

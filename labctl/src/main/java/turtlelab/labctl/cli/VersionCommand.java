@@ -2,6 +2,7 @@ package turtlelab.labctl.cli;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import turtlelab.labctl.cli.support.LabctlVersion;
 import turtlelab.labctl.cli.support.SessionMixin;
 
 /** {@code labctl version}. */
@@ -13,14 +14,10 @@ final class VersionCommand implements Runnable {
 
     static final String NAME = "version";
 
-    /** The version when not running from a jar. */
-    private static final String UNPACKED = "development";
-
     @Mixin private final SessionMixin run = new SessionMixin();
 
     @Override
     public void run() {
-        var version = VersionCommand.class.getPackage().getImplementationVersion();
-        run.print("labctl " + (version == null ? UNPACKED : version));
+        run.print("labctl " + LabctlVersion.get());
     }
 }

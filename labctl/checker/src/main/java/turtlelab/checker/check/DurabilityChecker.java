@@ -2,13 +2,16 @@ package turtlelab.checker.check;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import turtlelab.checker.history.HistoryLine;
 import turtlelab.checker.history.OpReply;
 import turtlelab.checker.history.OpRequest;
+import turtlelab.checker.result.AnomalyKind;
 import turtlelab.checker.result.CheckResult;
 import turtlelab.checker.result.Guarantee;
 
@@ -18,8 +21,12 @@ import turtlelab.checker.result.Guarantee;
  */
 final class DurabilityChecker {
 
+    /** Deletes are indistinguishable, so the earliest request explains the earliest change. */
+    private static final Comparator<Unacknowledged> BY_START =
+            Comparator.comparingLong(it -> it.operation().at());
+
     private final ViolationCollector collector = new ViolationCollector(Guarantee.WRITES);
-    private final Map<OpRequest.Write, Deque<Unacknowledged>> unacknowledged = new HashMap<>();
+    private final Map<OpRequest.Write, Queue<Unacknowledged>> unacknowledged = new HashMap<>();
     private final RevisionModel model;
 
     private record Unacknowledged(HistoryLine.Operation operation, int line) {}
@@ -39,7 +46,7 @@ final class DurabilityChecker {
             for (var write : operation.request().writes()) {
                 if (!write.deletes() || reply.outcome() == OpReply.Outcome.UNKNOWN) {
                     unacknowledged
-                            .computeIfAbsent(write, _ -> new ArrayDeque<>(1))
+                            .computeIfAbsent(write, _ -> new PriorityQueue<>(1, BY_START))
                             .add(new Unacknowledged(operation, line));
                 }
             }
@@ -52,6 +59,7 @@ final class DurabilityChecker {
         var writes = changes.stream().map(DurabilityChecker::write).toList();
         if (!writes.equals(request.writes())) {
             collector.violation(
+                    AnomalyKind.LOST_WRITE,
                     "A write is lost: revision %d should be %s, but is %s."
                             .formatted(
                                     revision,
@@ -61,11 +69,24 @@ final class DurabilityChecker {
                     changes.isEmpty() ? 0 : changes.getFirst().line);
         } else if (changes.stream().anyMatch(it -> it.writerLine != 0)) {
             collector.violation(
+                    AnomalyKind.REUSED_REVISION,
                     "Two writes were acknowledged with revision %d.".formatted(revision),
                     changes.getFirst().writerLine,
                     line);
         } else {
             changes.forEach(it -> it.writerLine = line);
+            changes.forEach(it -> checkLease(it, it.change.deletes() ? 0 : request.lease(), line));
+        }
+    }
+
+    private void checkLease(RevisionModel.Entry entry, long requested, int line) {
+        if (entry.change.lease() != requested) {
+            collector.violation(
+                    AnomalyKind.WRONG_LEASE,
+                    "The request named lease %x, but %s with lease %x."
+                            .formatted(requested, entry.change, entry.change.lease()),
+                    line,
+                    entry.line);
         }
     }
 
@@ -73,34 +94,53 @@ final class DurabilityChecker {
     List<AppliedWrite> resolveUnknown() {
         var found = new ArrayList<AppliedWrite>();
         for (var entry : model.entries()) {
-            if (entry.writerLine == 0 && !isByTheCluster(entry)) {
+            if (entry.writerLine == 0 && !OpRequest.isLockKey(entry.change.key())) {
                 explain(entry, found);
+            }
+        }
+        for (var entry : model.disputed()) {
+            var writer = candidates(entry).peek();
+            if (writer != null) {
+                checkNotFailed(writer, entry);
             }
         }
         return found;
     }
 
     private void explain(RevisionModel.Entry entry, List<AppliedWrite> found) {
-        var writer = unacknowledged.getOrDefault(write(entry), new ArrayDeque<>()).poll();
+        if (entry.change.deletes() && model.leaseBefore(entry) != 0) {
+            var possible = candidates(entry).peek();
+            if (possible != null && possible.operation().at() <= entry.observedAt) {
+                entry.writerLine = possible.line(); // so it is no evidence that the lease ended
+            }
+            return;
+        }
+        var writer = candidates(entry).poll();
         if (writer == null) {
             collector.violation(
-                    "No request is left to explain that %s.".formatted(entry.change), entry.line);
-        } else if (writer.operation().reply().outcome() == OpReply.Outcome.FAILED) {
-            collector.violation(
-                    "A write was reported as failed, but %s.".formatted(entry.change),
-                    writer.line(),
+                    AnomalyKind.UNREQUESTED_CHANGE,
+                    "No request is left to explain that %s.".formatted(entry.change),
                     entry.line);
-        } else {
+        } else if (checkNotFailed(writer, entry)) {
             claim(writer.operation().request(), entry.revision(), writer.line());
-            if (!entry.change.deletes()) { // deletes are indistinguishable from each other
-                found.add(new AppliedWrite(writer.operation(), writer.line(), entry.revision()));
-            }
+            found.add(new AppliedWrite(writer.operation(), writer.line(), entry.revision()));
         }
     }
 
-    private boolean isByTheCluster(RevisionModel.Entry entry) {
-        return entry.change.key().startsWith(OpRequest.LOCK)
-                || (entry.change.deletes() && model.leaseBefore(entry) != 0);
+    private Queue<Unacknowledged> candidates(RevisionModel.Entry entry) {
+        return unacknowledged.getOrDefault(write(entry), new ArrayDeque<>(0));
+    }
+
+    private boolean checkNotFailed(Unacknowledged writer, RevisionModel.Entry entry) {
+        boolean failed = writer.operation().reply().outcome() == OpReply.Outcome.FAILED;
+        if (failed) {
+            collector.violation(
+                    AnomalyKind.FAILED_WRITE_APPLIED,
+                    "A write was reported as failed, but %s.".formatted(entry.change),
+                    writer.line(),
+                    entry.line);
+        }
+        return !failed;
     }
 
     private static OpRequest.Write write(RevisionModel.Entry entry) {

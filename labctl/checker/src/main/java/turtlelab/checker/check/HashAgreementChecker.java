@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import turtlelab.checker.history.HistoryLine;
+import turtlelab.checker.result.AnomalyKind;
 import turtlelab.checker.result.CheckResult;
 import turtlelab.checker.result.Guarantee;
 
@@ -21,15 +22,18 @@ final class HashAgreementChecker {
     }
 
     void accept(HistoryLine.Hash hash, int line) {
-        collector.countCase();
         missing.remove(hash.member());
         if (first == null) {
             first = hash;
             firstLine = line;
-        } else if (first.compacted() != hash.compacted() || first.revision() != hash.revision()) {
+            return;
+        }
+        collector.countCase();
+        if (first.compacted() != hash.compacted() || first.revision() != hash.revision()) {
             collector.inconclusive("a compaction ran while the hashes were computed");
         } else if (first.hash() != hash.hash()) {
             collector.violation(
+                    AnomalyKind.DIFFERENT_HASHES,
                     "The data of %s and %s differ.".formatted(first.member(), hash.member()),
                     firstLine,
                     line);
@@ -40,6 +44,6 @@ final class HashAgreementChecker {
         if (!missing.isEmpty()) {
             collector.inconclusive("no hash from " + String.join(", ", missing));
         }
-        return collector.result("members");
+        return collector.result("comparisons");
     }
 }

@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import turtlelab.checker.history.HistoryLine;
 import turtlelab.checker.history.OpReply;
 import turtlelab.checker.history.OpRequest;
+import turtlelab.checker.result.AnomalyKind;
 import turtlelab.checker.result.CheckResult;
 import turtlelab.checker.result.Guarantee;
 
@@ -22,12 +23,20 @@ final class ReadConsistencyChecker {
     void accept(HistoryLine.Operation operation, int line) {
         var reply = operation.reply();
         if (reply.revision() > model.lastRevision()) {
-            collector.inconclusive("no watch reached the revision of the last responses");
+            collector.inconclusive(model.whyIncomplete());
             return;
         }
         collector.countCase();
         long before = reply.wrote() ? reply.revision() - 1 : reply.revision();
-        checkReads(operation, before, line);
+        long asked = operation.request().revision();
+        if (asked > before) {
+            collector.violation(
+                    AnomalyKind.WRONG_READ,
+                    "Revision %d was read while the store was at %d.".formatted(asked, before),
+                    line);
+        } else {
+            checkReads(operation, asked == 0 ? before : asked, line);
+        }
         checkDecision(operation.request(), reply.wrote(), before, line);
     }
 
@@ -50,6 +59,7 @@ final class ReadConsistencyChecker {
                     Stream.concat(missed, seen.stream().filter(it -> !expected.contains(it)))
                             .findFirst();
             collector.violation(
+                    AnomalyKind.WRONG_READ,
                     "At revision %d the store had %s, but a read returned %s."
                             .formatted(revision, expected, seen),
                     wrong.map(it -> lineOf(it.key(), revision)).orElse(0),
@@ -73,6 +83,7 @@ final class ReadConsistencyChecker {
                             ? 0
                             : lineOf(request.guards().getFirst().key(), revision);
             collector.violation(
+                    AnomalyKind.WRONG_COMPARISON,
                     "After revision %d '%s' %s."
                             .formatted(
                                     revision,

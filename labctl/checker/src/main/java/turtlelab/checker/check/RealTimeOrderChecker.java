@@ -6,37 +6,47 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import turtlelab.checker.history.HistoryLine;
+import turtlelab.checker.history.OpReply;
 import turtlelab.checker.history.OpRequest;
+import turtlelab.checker.result.AnomalyKind;
 import turtlelab.checker.result.CheckResult;
 import turtlelab.checker.result.Counterexample;
 import turtlelab.checker.result.Guarantee;
 
 /**
- * A checker of real-time order: an operation that starts after another has completed must follow it
- * in revision order.
+ * A checker of real-time order: an operation that starts after a response or a watch event was
+ * received must follow it in revision order.
  */
 final class RealTimeOrderChecker {
 
-    private final List<Span> spans = new ArrayList<>();
-    private final List<Span> serializable = new ArrayList<>();
+    private final ViolationCollector collector = new ViolationCollector(Guarantee.ORDER);
+    private final List<RevisionSpan> spans = new ArrayList<>();
+    private final List<RevisionSpan> serializable = new ArrayList<>();
 
-    /** The responses that raised the highest revision seen, by completion time. */
-    private final List<Span> highWater = new ArrayList<>();
+    /** Rejections of a revision as future, each with the highest revision that this allows. */
+    private final List<RevisionSpan> rejections = new ArrayList<>();
 
-    private record Span(int line, long from, long to, long revision, boolean wrote) {}
+    private final RevisionModel model;
 
-    /** Adds a successful operation. */
+    RealTimeOrderChecker(RevisionModel model) {
+        this.model = model;
+    }
+
     void accept(HistoryLine.Operation operation, int line) {
+        var request = operation.request();
         var reply = operation.reply();
-        var kind = operation.request().verb() == OpRequest.Type.SERIALIZABLE ? serializable : spans;
-        kind.add(
-                new Span(line, operation.at(), operation.until(), reply.revision(), reply.wrote()));
+        if (reply.rejectedAs(OpReply.Rejection.FUTURE_REVISION)) {
+            rejections.add(RevisionSpan.of(operation, request.revision() - 1, line));
+        } else if (reply.revision() > 0 && request.verb() != OpRequest.Type.DEFRAGMENT) {
+            var kind = request.verb() == OpRequest.Type.SERIALIZABLE ? serializable : spans;
+            kind.add(RevisionSpan.of(operation, reply.revision(), line));
+        }
     }
 
     /** Adds a write that has no completion time, since it was never acknowledged. */
     void accept(DurabilityChecker.AppliedWrite write) {
         spans.add(
-                new Span(
+                new RevisionSpan(
                         write.line(),
                         write.operation().at(),
                         Long.MAX_VALUE,
@@ -44,43 +54,78 @@ final class RealTimeOrderChecker {
                         true));
     }
 
-    /** Stale serializable reads are reported as allowed anomalies, not as violations. */
-    CheckResult result(Consumer<Counterexample> onAllowed) {
-        spans.sort(Comparator.comparingLong(Span::to));
-        for (var span : spans) {
-            if (highWater.isEmpty() || span.revision() > highWater.getLast().revision()) {
-                highWater.add(span);
+    /** Adds the events that a short watch received before the members' watches did. */
+    void accept(HistoryLine.Watch watch, int line) {
+        for (var reply : watch.replies()) {
+            if (!reply.changes().isEmpty()) {
+                long revision = reply.changes().getLast().revision();
+                if (model.firstAfter(revision - 1)
+                        .filter(it -> reply.at() < it.observedAt)
+                        .isPresent()) {
+                    spans.add(RevisionSpan.received(reply.at(), revision, line));
+                }
             }
         }
-        var collector = new ViolationCollector(Guarantee.ORDER);
+    }
+
+    /** Stale serializable reads are reported as allowed anomalies, not as violations. */
+    CheckResult result(Consumer<Counterexample> onAllowed) {
+        var known = new HighWaterMark(spans);
         for (var span : spans) {
             collector.countCase();
-            conflict(span)
-                    .ifPresent(
-                            it -> collector.violation(describe(it, span), it.line(), span.line()));
+            known.above(span.found(), span.from())
+                    .ifPresentOrElse(
+                            it ->
+                                    collector.violation(
+                                            AnomalyKind.STALE_REVISION,
+                                            describe(it, span),
+                                            it.line(),
+                                            span.line()),
+                            () -> checkAgainstEvents(span));
         }
-        stalest().ifPresent(onAllowed);
+        for (var span : rejections) {
+            known.above(span.revision(), span.from())
+                    .ifPresent(
+                            it ->
+                                    collector.violation(
+                                            AnomalyKind.STALE_REVISION,
+                                            "Revision %d was rejected as future after revision %d was returned."
+                                                    .formatted(span.revision() + 1, it.revision()),
+                                            it.line(),
+                                            span.line()));
+        }
+        stalest(known).ifPresent(onAllowed);
         return collector.result("operations");
     }
 
-    private Optional<Span> conflict(Span span) {
-        int completed = SortedLists.countUpTo(highWater, Span::to, span.from() - 1);
-        long seen = span.wrote() ? span.revision() - 1 : span.revision();
-        return completed == 0
-                ? Optional.empty()
-                : Optional.of(highWater.get(completed - 1)).filter(it -> it.revision() > seen);
+    private void checkAgainstEvents(RevisionSpan span) {
+        var event = model.firstAfter(span.found()).orElse(null);
+        if (event == null || event.observedAt >= span.from()) {
+            return;
+        }
+        if (event.writerLine == span.line()) {
+            collector.violation(
+                    AnomalyKind.EVENT_BEFORE_REQUEST,
+                    "A watch reported that %s before the request was sent.".formatted(event.change),
+                    event.line,
+                    span.line());
+        } else {
+            collector.violation(
+                    AnomalyKind.STALE_REVISION,
+                    "A watch delivered revision %d. A request that began after that got revision %d."
+                            .formatted(event.revision(), span.revision()),
+                    event.line,
+                    span.line());
+        }
     }
 
-    private Optional<Counterexample> stalest() {
-        record Stale(Span known, Span read) {}
-        var stale =
-                serializable.stream()
-                        .flatMap(
-                                read ->
-                                        conflict(read)
-                                                .map(known -> new Stale(known, read))
-                                                .stream())
-                        .toList();
+    private Optional<Counterexample> stalest(HighWaterMark mark) {
+        record Stale(RevisionSpan known, RevisionSpan read) {}
+        var stale = new ArrayList<Stale>();
+        for (var read : serializable) {
+            mark.above(read.revision(), read.from())
+                    .ifPresent(it -> stale.add(new Stale(it, read)));
+        }
         var allowed =
                 "Serializable reads need no quorum, and %d of %d were stale. "
                         .formatted(stale.size(), serializable.size());
@@ -89,11 +134,12 @@ final class RealTimeOrderChecker {
                 .map(
                         it ->
                                 new Counterexample(
+                                        AnomalyKind.STALE_SERIALIZABLE_READ,
                                         allowed + describe(it.known(), it.read()),
                                         List.of(it.known().line(), it.read().line())));
     }
 
-    private static String describe(Span known, Span late) {
+    private static String describe(RevisionSpan known, RevisionSpan late) {
         return ("An operation completed at revision %d. A request that began after that got"
                         + " revision %d.")
                 .formatted(known.revision(), late.revision());

@@ -5,6 +5,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import turtlelab.checker.history.HistoryLine;
+import turtlelab.checker.result.AnomalyKind;
 import turtlelab.checker.result.CheckResult;
 import turtlelab.checker.result.Guarantee;
 import turtlelab.checker.result.RunTimeline;
@@ -71,7 +72,7 @@ final class RecoveryTimeChecker {
         var attempt = new Attempt(operation.at(), operation.until(), line);
         if (operation.reply().wrote()) {
             period.write = period.write.orEarlier(attempt);
-        } else if (!operation.reply().succeeded()
+        } else if (!operation.reply().served()
                 && !operation.request().writes().isEmpty()
                 && attempt.at() - since.getKey() > limit
                 && attempt.until() <= period.end) {
@@ -87,6 +88,7 @@ final class RecoveryTimeChecker {
             var period = since.getValue();
             if (period.lateFailure.at() < period.write.at()) {
                 collector.violation(
+                        AnomalyKind.SLOW_RECOVERY,
                         ("%s after healing the cluster still accepted no write; the limit is %s"
                                         + " (--recovery).")
                                 .formatted(

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import turtlelab.checker.history.HistoryLine;
 import turtlelab.checker.history.OpReply;
 import turtlelab.checker.history.OpRequest;
+import turtlelab.checker.result.AnomalyKind;
 import turtlelab.checker.result.CheckResult;
 import turtlelab.checker.result.Guarantee;
 
@@ -30,6 +31,7 @@ final class RegisterChecker {
         long lastStart = Long.MIN_VALUE;
         int firstLine;
         int lastLine;
+        int writerLine;
 
         void add(HistoryLine.Operation operation, int line) {
             if (operation.reply().succeeded() && operation.until() < firstEnd) {
@@ -49,19 +51,32 @@ final class RegisterChecker {
 
     void accept(HistoryLine.Operation operation, int line) {
         var reply = operation.reply();
-        if (reply.wrote() || reply.outcome() == OpReply.Outcome.UNKNOWN) {
-            for (var write : operation.request().writes()) {
-                var zone = zone(write.key(), write.deletes() ? " " + line : write.value());
-                zone.written = operation.at();
-                zone.add(operation, line);
-            }
+        var request = operation.request();
+        if (reply.wrote() || !reply.succeeded()) {
+            request.writes().forEach(it -> addWrite(it, operation, line));
         }
-        if (operation.request().verb() != OpRequest.Type.SERIALIZABLE) {
+        if (request.verb() != OpRequest.Type.SERIALIZABLE && request.revision() == 0) {
             for (var pair : reply.seen()) {
-                if (!pair.key().startsWith(OpRequest.LOCK)) {
+                if (!OpRequest.isLockKey(pair.key())) {
                     zone(pair.key(), pair.value()).add(operation, line);
                 }
             }
+        }
+    }
+
+    /** This table has every value, so it also verifies for all checkers that they are unique. */
+    private void addWrite(OpRequest.Write write, HistoryLine.Operation operation, int line) {
+        var zone = zone(write.key(), write.deletes() ? " " + line : write.value());
+        if (zone.writerLine != 0) {
+            throw new UncheckableHistoryException(
+                    line,
+                    "'%s' repeats the value of line %d; every put must write a new value"
+                            .formatted(write, zone.writerLine));
+        }
+        zone.writerLine = line;
+        if (operation.reply().outcome() != OpReply.Outcome.FAILED) {
+            zone.written = operation.at();
+            zone.add(operation, line);
         }
     }
 
@@ -78,16 +93,19 @@ final class RegisterChecker {
     private void check(String key, List<Zone> zones) {
         zones.sort(Comparator.comparingLong(it -> it.firstEnd));
         var forward = new ArrayList<Zone>();
+        zones.removeIf(it -> it.firstLine == 0 && it.lastLine == 0); // failed, and never read
         for (var zone : zones) {
             collector.countCase();
             int begun = SortedLists.countUpTo(forward, it -> it.firstEnd, zone.lastStart - 1);
             if (zone.firstEnd < zone.written) {
                 collector.violation(
+                        AnomalyKind.UNWRITTEN_VALUE,
                         "A value of %s was read before any client had written it.".formatted(key),
                         zone.firstLine);
             } else if (begun > 0 && forward.get(begun - 1).lastStart > zone.firstEnd) {
                 var old = forward.get(begun - 1);
                 collector.violation(
+                        AnomalyKind.OLD_VALUE,
                         "%s had one value, then another, and then the old one was read again."
                                 .formatted(key),
                         old.firstLine,

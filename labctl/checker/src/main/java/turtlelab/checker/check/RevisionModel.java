@@ -6,6 +6,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import turtlelab.checker.history.ObservedChange;
 
 /** A model of the store at each revision, built from the events of all watches. */
@@ -13,12 +14,13 @@ final class RevisionModel {
 
     private final List<Entry> all = new ArrayList<>();
     private final NavigableMap<String, List<Entry>> byKey = new TreeMap<>();
+    private List<Entry> disputed = List.of();
 
-    /** A change, with the history line that first reported it. */
+    /** A change, with the history line that reported it earliest. */
     static final class Entry {
         final ObservedChange change;
-        final int line;
-        final long observedAt;
+        int line;
+        long observedAt;
 
         /** A bit for each member whose watch delivered the change. */
         long deliveredBy;
@@ -26,7 +28,7 @@ final class RevisionModel {
         /** The line of the operation that made it; 0 while none is known. */
         int writerLine;
 
-        private Entry(ObservedChange change, int line, long observedAt) {
+        Entry(ObservedChange change, int line, long observedAt) {
             this.change = change;
             this.line = line;
             this.observedAt = observedAt;
@@ -60,6 +62,31 @@ final class RevisionModel {
         return entry;
     }
 
+    /**
+     * Drops the revision at which the watches report these different changes, and all later ones:
+     * from there on the members have no common history to check against.
+     */
+    void endAtDivergence(Entry one, Entry other) {
+        disputed =
+                Stream.concat(changesAt(one.revision()).stream(), Stream.of(other))
+                        .distinct()
+                        .toList();
+        Stream.concat(Stream.of(all), byKey.values().stream())
+                .forEach(it -> it.subList(after(it, one.revision() - 1), it.size()).clear());
+    }
+
+    /** The changes that any watch reported for the revision at which the members diverge. */
+    List<Entry> disputed() {
+        return disputed;
+    }
+
+    /** Why responses after the last revision cannot be checked. */
+    String whyIncomplete() {
+        return disputed.isEmpty()
+                ? "no watch reached the revision of the last responses"
+                : "the members diverge at revision " + disputed.getFirst().revision();
+    }
+
     /** All entries in revision order. */
     List<Entry> entries() {
         return all;
@@ -71,7 +98,27 @@ final class RevisionModel {
     }
 
     List<Entry> changesAt(long revision) {
-        return all.subList(after(all, revision - 1), after(all, revision));
+        return between(revision - 1, revision);
+    }
+
+    /** The changes after one revision, up to another that is not lower. */
+    List<Entry> between(long revision, long upTo) {
+        return all.subList(after(all, revision), after(all, upTo));
+    }
+
+    /** The first change of any key after a revision. */
+    Optional<Entry> firstAfter(long revision) {
+        return firstAfter(all, revision);
+    }
+
+    /** The next change of the same key. */
+    Optional<Entry> next(Entry entry) {
+        return firstAfter(byKey.getOrDefault(entry.change.key(), List.of()), entry.revision());
+    }
+
+    private static Optional<Entry> firstAfter(List<Entry> entries, long revision) {
+        int index = after(entries, revision);
+        return index == entries.size() ? Optional.empty() : Optional.of(entries.get(index));
     }
 
     /** The last change of a key, up to a revision. */
@@ -93,7 +140,7 @@ final class RevisionModel {
                 .orElse(0L);
     }
 
-    /** The keys that a read of a {@link Request} may find. */
+    /** The keys that a read of a key or prefix may find. */
     Set<String> keys(String read) {
         return read.endsWith("/")
                 ? byKey.subMap(read, read + Character.MAX_VALUE).keySet()

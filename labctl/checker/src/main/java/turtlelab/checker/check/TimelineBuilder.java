@@ -1,37 +1,50 @@
 package turtlelab.checker.check;
 
 import java.util.ArrayList;
-import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import turtlelab.checker.history.HistoryLine;
+import turtlelab.checker.history.OpRequest;
 import turtlelab.checker.result.RunTimeline;
 import turtlelab.checker.result.RunTimeline.Interval;
 
-/** A builder of a run's timeline: faults, leaders, and periods of successful writes. */
+/** A builder of a run's timeline: faults, leaders, latency, errors and outages. */
 final class TimelineBuilder {
-
-    private static final long SLOT_NANOS = 100_000_000;
 
     private final List<HistoryLine.Injected> injected = new ArrayList<>();
     private final Map<Integer, Long> healed = new HashMap<>();
     private final List<HistoryLine.Leader> leaders = new ArrayList<>();
-    private final BitSet writing = new BitSet();
-    private final BitSet disrupted = new BitSet();
-    private String title = "";
+    private final TimeSlots writing = new TimeSlots();
+    private final TimeSlots disrupted = new TimeSlots();
+    private final Service reads = new Service("reads", new TimeSlots(), new TimeSlots());
+    private final Service writes = new Service("writes", new TimeSlots(), new TimeSlots());
+    private final LatencySampler sampler = new LatencySampler();
     private long length;
     private long operations;
     private long unsuccessful;
 
+    /** When requests of one kind were served, and when not. */
+    private record Service(String name, TimeSlots served, TimeSlots failed) {
+        Optional<Interval> longestOutage(long length) {
+            return served.gaps(name, length).stream()
+                    .filter(it -> failed.anyIn(it.from(), it.to() - 1))
+                    .max(Comparator.comparingLong(it -> it.to() - it.from()));
+        }
+    }
+
+    /** Operations must be passed after all other lines. */
     void accept(HistoryLine line) {
         switch (line) {
-            case HistoryLine.Begin begin -> title = begin.title();
+            case HistoryLine.End end -> sampler.expectLength(end.at());
             case HistoryLine.Injected fault -> injected.add(fault);
             case HistoryLine.Healed fault -> healed.put(fault.fault(), fault.at());
             case HistoryLine.Leader leader -> {
                 if (!leaders.isEmpty()) {
-                    disrupted.set(slot(leader.at()));
+                    disrupted.mark(leader.at());
                 }
                 leaders.add(leader);
             }
@@ -43,25 +56,42 @@ final class TimelineBuilder {
     private void count(HistoryLine.Operation operation) {
         operations++;
         length = Math.max(length, operation.until());
+        var request = operation.request();
+        boolean served = operation.reply().served();
+        unsuccessful += served ? 0 : 1;
         if (operation.reply().wrote()) {
-            writing.set(slot(operation.until()));
-        } else if (!operation.reply().succeeded()) {
-            unsuccessful++;
-            if (operation.request().lease() == 0) { // lease and lock calls fail without faults too
-                disrupted.set(slot(operation.until()));
-            }
+            writing.mark(operation.until());
+        }
+        if (!request.accessesKeys()) { // lock and maintenance calls time out without faults too
+            return;
+        }
+        sampler.add(operation);
+        if (!served && request.lease() == 0) {
+            disrupted.mark(operation.until());
+        }
+        if (request.verb() != OpRequest.Type.SERIALIZABLE) {
+            var service = request.writes().isEmpty() ? reads : writes;
+            (served ? service.served() : service.failed()).mark(operation.until());
         }
     }
 
     /** Whether an election or an unsuccessful request occurred while a fault was active. */
     boolean faultsHadEffect() {
-        return faults().stream()
-                .anyMatch(it -> !disrupted.get(slot(it.from()), slot(it.to()) + 1).isEmpty());
+        return faults().stream().anyMatch(it -> disrupted.anyIn(it.from(), it.to()));
     }
 
-    RunTimeline build() {
+    RunTimeline build(HistoryLine.Begin begin) {
+        var outages = Stream.of(reads, writes).flatMap(it -> it.longestOutage(length).stream());
         return new RunTimeline(
-                title, length, faults(), leaderTerms(), writing(), operations, unsuccessful);
+                begin,
+                length,
+                faults(),
+                leaderTerms(),
+                writing.runs("writes"),
+                operations,
+                unsuccessful,
+                sampler.samples(),
+                outages.toList());
     }
 
     private List<Interval> faults() {
@@ -82,19 +112,5 @@ final class TimelineBuilder {
             leaderTerms.add(new Interval(leaders.get(i).member(), leaders.get(i).at(), end));
         }
         return leaderTerms;
-    }
-
-    private List<Interval> writing() {
-        var intervals = new ArrayList<Interval>();
-        for (int from = writing.nextSetBit(0); from >= 0; ) {
-            int to = writing.nextClearBit(from);
-            intervals.add(new Interval("writes", from * SLOT_NANOS, to * SLOT_NANOS));
-            from = writing.nextSetBit(to);
-        }
-        return intervals;
-    }
-
-    private static int slot(long at) {
-        return Math.clamp(at / SLOT_NANOS, 0, 1 << 24);
     }
 }

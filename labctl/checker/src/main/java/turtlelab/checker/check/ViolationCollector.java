@@ -1,8 +1,11 @@
 package turtlelab.checker.check;
 
-import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
+import turtlelab.checker.result.AnomalyKind;
 import turtlelab.checker.result.CheckResult;
 import turtlelab.checker.result.Counterexample;
 import turtlelab.checker.result.Guarantee;
@@ -11,10 +14,8 @@ import turtlelab.checker.result.Validity;
 /** A collector of the checked cases and the violations of one guarantee. */
 final class ViolationCollector {
 
-    private static final int MAX_EXAMPLES = 2;
-
     private final Guarantee guarantee;
-    private final List<Counterexample> examples = new ArrayList<>();
+    private final Map<AnomalyKind, Counterexample> examples = new EnumMap<>(AnomalyKind.class);
     private long cases;
     private long violations;
     private String inconclusiveReason = "";
@@ -27,14 +28,22 @@ final class ViolationCollector {
         cases++;
     }
 
-    /** Records a violation; line numbers of 0 are ignored. */
-    void violation(String description, int... lines) {
-        if (++violations <= MAX_EXAMPLES) {
-            examples.add(
-                    new Counterexample(
-                            description,
-                            IntStream.of(lines).filter(it -> it > 0).distinct().boxed().toList()));
-        }
+    /** Records a violation, and keeps the smallest of each kind. Line numbers of 0 are ignored. */
+    void violation(AnomalyKind kind, String description, int... lines) {
+        violations++;
+        var cited = IntStream.of(lines).filter(it -> it > 0).distinct().boxed().toList();
+        examples.merge(
+                kind,
+                new Counterexample(kind, description, cited),
+                (old, next) -> size(next) < size(old) ? next : old);
+    }
+
+    /** The length of the part of the history that shows it. */
+    private static int size(Counterexample example) {
+        var lines = example.lines();
+        return lines.isEmpty()
+                ? Integer.MAX_VALUE
+                : Collections.max(lines) - Collections.min(lines);
     }
 
     void inconclusive(String why) {
@@ -45,7 +54,10 @@ final class ViolationCollector {
     CheckResult result(String name) {
         if (violations > 0) {
             return new CheckResult(
-                    guarantee, Validity.BROKEN, "violations: " + violations, List.copyOf(examples));
+                    guarantee,
+                    Validity.BROKEN,
+                    "violations: " + violations,
+                    List.copyOf(examples.values()));
         }
         if (!inconclusiveReason.isEmpty()) {
             return new CheckResult(guarantee, Validity.UNPROVED, inconclusiveReason, List.of());

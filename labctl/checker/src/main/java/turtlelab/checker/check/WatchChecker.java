@@ -3,7 +3,11 @@ package turtlelab.checker.check;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import turtlelab.checker.history.HistoryLine;
+import turtlelab.checker.result.AnomalyKind;
 import turtlelab.checker.result.CheckResult;
 import turtlelab.checker.result.Guarantee;
 
@@ -14,9 +18,16 @@ final class WatchChecker {
     private final Map<String, Watch> watches = new LinkedHashMap<>();
     private final RevisionModel model;
     private int resumed;
+    private @Nullable Divergence divergence;
     private long requiredRevision;
 
+    /** Two different reports of one revision. */
+    private record Divergence(RevisionModel.Entry one, RevisionModel.Entry other) {}
+
     private static final class Watch {
+        /** The ranges of revisions that were compacted before the watch got to them. */
+        final NavigableMap<Long, Long> skipped = new TreeMap<>();
+
         final String member;
         final long bit;
         long revision;
@@ -25,6 +36,11 @@ final class WatchChecker {
         Watch(String member, int number) {
             this.member = member;
             this.bit = 1L << number;
+        }
+
+        boolean hasSkipped(long other) {
+            var range = skipped.floorEntry(other);
+            return range != null && other < range.getValue();
         }
     }
 
@@ -49,30 +65,31 @@ final class WatchChecker {
         return watches.computeIfAbsent(member, _ -> new Watch(member, watches.size()));
     }
 
+    void accept(HistoryLine.Skipped skipped, int line) {
+        var watch = watch(skipped.member());
+        if (skipped.compacted() <= skipped.revision()) {
+            collector.violation(
+                    AnomalyKind.WRONG_CANCELLATION,
+                    "The watch at %s was canceled, though its revision was not compacted."
+                            .formatted(watch.member),
+                    line);
+        }
+        watch.skipped.merge(skipped.revision(), skipped.compacted(), Math::max);
+    }
+
     void accept(HistoryLine.Events events, int line) {
         var watch = watch(events.member());
         for (var change : events.changes()) {
             collector.countCase();
             var entry = model.add(change, line, events.at());
-            if (!entry.change.equals(change)) {
-                collector.violation(
-                        "One watch reported that %s, another that %s."
-                                .formatted(entry.change, change),
-                        entry.line,
-                        line);
-            } else if ((entry.deliveredBy & watch.bit) != 0) {
-                report(watch, "reported twice that " + change, line);
-            } else if (change.revision() < watch.revision) {
-                report(
-                        watch,
-                        "went back from revision %d to %d"
-                                .formatted(watch.revision, change.revision()),
-                        line);
-            } else if (change.revision() == watch.revision && line != watch.line) {
-                report(
-                        watch,
-                        "split revision %d across two responses".formatted(watch.revision),
-                        line);
+            if (entry.change.equals(change)) {
+                checkOrder(watch, entry, line);
+                if (events.at() < entry.observedAt) {
+                    entry.observedAt = events.at();
+                    entry.line = line;
+                }
+            } else {
+                diverge(entry, new RevisionModel.Entry(change, line, events.at()));
             }
             entry.deliveredBy |= watch.bit;
             watch.revision = Math.max(watch.revision, change.revision());
@@ -80,9 +97,52 @@ final class WatchChecker {
         }
     }
 
-    private void report(Watch watch, String problem, int line) {
+    private void checkOrder(Watch watch, RevisionModel.Entry entry, int line) {
+        String problem;
+        if ((entry.deliveredBy & watch.bit) != 0) {
+            problem = "reported twice that " + entry.change;
+        } else if (entry.revision() < watch.revision) {
+            problem =
+                    "went back from revision %d to %d".formatted(watch.revision, entry.revision());
+        } else if (entry.revision() == watch.revision && line != watch.line) {
+            problem = "split revision %d across two responses".formatted(watch.revision);
+        } else {
+            return;
+        }
         collector.violation(
-                "The watch at %s %s.".formatted(watch.member, problem), watch.line, line);
+                AnomalyKind.EVENT_OUT_OF_ORDER,
+                "The watch at %s %s.".formatted(watch.member, problem),
+                watch.line,
+                line);
+    }
+
+    private void diverge(RevisionModel.Entry one, RevisionModel.Entry other) {
+        if (divergence == null || one.revision() < divergence.one().revision()) {
+            divergence = new Divergence(one, other);
+        }
+    }
+
+    /** Ends the model where the members diverge, if they do. Call it after the last event. */
+    void completeModel() {
+        var entries = model.entries();
+        for (int i = 1; i < entries.size(); i++) {
+            var one = entries.get(i - 1);
+            var other = entries.get(i);
+            if (one.revision() == other.revision() && (one.deliveredBy & other.deliveredBy) == 0) {
+                diverge(one, other);
+            }
+        }
+        if (divergence != null) {
+            var one = divergence.one();
+            var other = divergence.other();
+            collector.violation(
+                    AnomalyKind.DIVERGING_MEMBERS,
+                    "The members diverge. One watch reported that %s, another that %s."
+                            .formatted(one.change, other.change),
+                    one.line,
+                    other.line);
+            model.endAtDivergence(one, other);
+        }
     }
 
     CheckResult result() {
@@ -99,8 +159,9 @@ final class WatchChecker {
                 collector.inconclusive(
                         "the watch at " + watch.member + " did not reach the last revision");
             }
-        } else if ((entry.deliveredBy & watch.bit) == 0) {
+        } else if ((entry.deliveredBy & watch.bit) == 0 && !watch.hasSkipped(entry.revision())) {
             collector.violation(
+                    AnomalyKind.MISSED_EVENT,
                     "The watch at %s never reported that %s, but delivered later events."
                             .formatted(watch.member, entry.change),
                     entry.line);
@@ -114,6 +175,7 @@ final class WatchChecker {
         long version = before.map(it -> it.change.version()).orElse(0L);
         if (change.deletes() ? version == 0 : change.version() != version + 1) {
             collector.violation(
+                    AnomalyKind.MISSED_EVENT,
                     "No watch reported how %s got from version %d to %d."
                             .formatted(change.key(), version, change.version()),
                     before.map(it -> it.line).orElse(0),

@@ -6,8 +6,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
-import turtlelab.checker.history.ObservedChange;
 import turtlelab.checker.history.OpReply;
 import turtlelab.checker.history.OpRequest;
 
@@ -81,14 +79,17 @@ final class AnomalyInjector implements CheckClient {
     }
 
     @Override
-    public void watch(long from, Consumer<List<ObservedChange>> listener) {
+    public void watch(WatchSpec spec, WatchListener listener) throws InterruptedException {
         delegate.watch(
-                from,
-                changes -> {
-                    if (!injects(Anomaly.MISSING_EVENT)) {
-                        listener.accept(changes);
-                    }
-                });
+                spec,
+                (watch, reply) ->
+                        (!reply.changes().isEmpty() && injects(Anomaly.MISSING_EVENT))
+                                || listener.accept(watch, reply));
+    }
+
+    @Override
+    public Optional<String> version() {
+        return delegate.version();
     }
 
     @Override

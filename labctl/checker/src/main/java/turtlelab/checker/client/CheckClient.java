@@ -1,12 +1,10 @@
 package turtlelab.checker.client;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Consumer;
-import turtlelab.checker.history.ObservedChange;
 import turtlelab.checker.history.OpReply;
 import turtlelab.checker.history.OpRequest;
+import turtlelab.checker.history.WatchReply;
 
 /** The recorder's client of one member. It prefixes all keys transparently. Thread-safe. */
 public interface CheckClient extends AutoCloseable {
@@ -16,10 +14,21 @@ public interface CheckClient extends AutoCloseable {
     /** Sends the request once, with a timeout. */
     OpReply send(OpRequest request);
 
-    /**
-     * Delivers watch responses from this revision on, for a few seconds or until the watch fails.
-     */
-    void watch(long revision, Consumer<List<ObservedChange>> listener);
+    /** Delivers watch responses until the time is up, the stream fails or the listener ends it. */
+    void watch(WatchSpec spec, WatchListener listener) throws InterruptedException;
+
+    /** A receiver of watch responses. While it blocks, the stream is not read. */
+    interface WatchListener {
+        /**
+         * Takes a response, which has no time yet, and returns whether to continue.
+         *
+         * @param watch the number of the watch in its stream
+         */
+        boolean accept(int watch, WatchReply reply) throws InterruptedException;
+    }
+
+    /** The version that the member reports; empty if it does not respond. */
+    Optional<String> version();
 
     /** The member's term, if it reports being the leader. */
     OptionalLong leaderTerm();

@@ -6,7 +6,9 @@ import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
+import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import java.net.ConnectException;
 import java.time.Duration;
@@ -14,8 +16,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import turtlelab.api.CompactionRequest;
+import turtlelab.api.DefragmentRequest;
 import turtlelab.api.HashKVRequest;
 import turtlelab.api.KVGrpc;
 import turtlelab.api.LeaseGrantRequest;
@@ -27,8 +30,7 @@ import turtlelab.api.LockRequest;
 import turtlelab.api.MaintenanceGrpc;
 import turtlelab.api.ResponseHeader;
 import turtlelab.api.StatusRequest;
-import turtlelab.api.WatchGrpc;
-import turtlelab.checker.history.ObservedChange;
+import turtlelab.api.StatusResponse;
 import turtlelab.checker.history.OpReply;
 import turtlelab.checker.history.OpRequest;
 import turtlelab.common.client.ClientConfig;
@@ -38,11 +40,12 @@ import turtlelab.common.client.grpc.LoginInterceptor;
 /** A client of one member over etcd's v3 gRPC API. */
 public final class GrpcCheckClient implements CheckClient {
 
-    private static final Duration WATCH_DURATION = Duration.ofSeconds(3);
+    private static final int SMALL_WINDOW_BYTES = 8 << 10;
     private static final Duration HASH_TIMEOUT = Duration.ofSeconds(20);
 
     private final String name;
     private final ManagedChannel channel;
+    private final ManagedChannel congested;
     private final ClientConfig config;
     private final PrefixCodec prefix;
 
@@ -56,10 +59,12 @@ public final class GrpcCheckClient implements CheckClient {
         this.name = name;
         this.config = config;
         this.prefix = new PrefixCodec(prefix);
-        channel =
-                GrpcChannels.to(config.endpoints().getFirst(), config.credentials())
-                        .disableRetry()
-                        .build();
+        channel = channelTo(config).build();
+        congested = channelTo(config).flowControlWindow(SMALL_WINDOW_BYTES).build();
+    }
+
+    private static NettyChannelBuilder channelTo(ClientConfig config) {
+        return GrpcChannels.to(config.endpoints().getFirst(), config.credentials()).disableRetry();
     }
 
     @Override
@@ -83,7 +88,7 @@ public final class GrpcCheckClient implements CheckClient {
                             : String.valueOf(e.getStatus().getDescription());
             // Even "database space exceeded" may be returned for a write that was applied.
             return OpReply.error(
-                    code == Status.Code.NOT_FOUND
+                    OpReply.Rejection.of(why).isPresent()
                             ? OpReply.Outcome.FAILED
                             : OpReply.Outcome.UNKNOWN,
                     why);
@@ -93,8 +98,7 @@ public final class GrpcCheckClient implements CheckClient {
     private OpReply execute(OpRequest request) {
         long lease = request.lease();
         return switch (request.verb()) {
-            case GET -> read(request, false);
-            case SERIALIZABLE -> read(request, true);
+            case GET, SERIALIZABLE -> read(request);
             case PUT ->
                     at(
                             call(
@@ -123,21 +127,34 @@ public final class GrpcCheckClient implements CheckClient {
                 var revoke = LeaseRevokeRequest.newBuilder().setID(lease).build();
                 yield at(call(LeaseGrpc.getLeaseRevokeMethod(), revoke).getHeader(), false);
             }
-            case LOCK -> {
-                var lock =
-                        LockRequest.newBuilder()
-                                .setName(prefix.key(OpRequest.LOCK.replace("/", "")))
-                                .setLease(lease);
-                yield at(call(LockGrpc.getLockMethod(), lock.build()).getHeader(), false);
-            }
+            case LOCK -> lock(request);
+            case COMPACT -> compact(request.revision());
+            case DEFRAGMENT -> defragment();
         };
     }
 
-    private OpReply read(OpRequest request, boolean serializable) {
+    private OpReply lock(OpRequest request) {
+        var lock =
+                LockRequest.newBuilder()
+                        .setName(prefix.key(request.lockName()))
+                        .setLease(request.lease());
+        var limit = config.timeout().plusSeconds(request.ttl());
+        return at(call(LockGrpc.getLockMethod(), lock.build(), limit).getHeader(), false);
+    }
+
+    private OpReply compact(long revision) {
+        var compact = CompactionRequest.newBuilder().setRevision(revision).setPhysical(true);
+        return at(call(KVGrpc.getCompactMethod(), compact.build()).getHeader(), false);
+    }
+
+    private OpReply defragment() {
+        var all = DefragmentRequest.getDefaultInstance();
+        return at(call(MaintenanceGrpc.getDefragmentMethod(), all).getHeader(), false);
+    }
+
+    private OpReply read(OpRequest request) {
         var found =
-                call(
-                        KVGrpc.getRangeMethod(),
-                        prefix.range(request.reads().getFirst(), serializable));
+                call(KVGrpc.getRangeMethod(), prefix.range(request.reads().getFirst(), request));
         return OpReply.at(found.getHeader().getRevision(), false, prefix.pairs(found));
     }
 
@@ -146,7 +163,8 @@ public final class GrpcCheckClient implements CheckClient {
         var seen =
                 done.getResponsesList().stream()
                         .flatMap(it -> prefix.pairs(it.getResponseRange()).stream());
-        return OpReply.at(done.getHeader().getRevision(), done.getSucceeded(), seen.toList());
+        boolean wrote = done.getSucceeded() && !request.writes().isEmpty();
+        return OpReply.at(done.getHeader().getRevision(), wrote, seen.toList());
     }
 
     private static OpReply at(ResponseHeader header, boolean wrote) {
@@ -154,38 +172,34 @@ public final class GrpcCheckClient implements CheckClient {
     }
 
     @Override
-    public void watch(long revision, Consumer<List<ObservedChange>> listener) {
+    public void watch(WatchSpec spec, WatchListener listener) throws InterruptedException {
+        var used = spec.mode() == WatchSpec.Mode.CONGESTED ? congested : channel;
         try {
-            var messages =
-                    authenticated(
-                            WATCH_DURATION,
-                            it ->
-                                    ClientCalls.blockingServerStreamingCall(
-                                            it,
-                                            WatchGrpc.getWatchMethod(),
-                                            CallOptions.DEFAULT,
-                                            prefix.watch(revision)));
-            while (messages.hasNext()) {
-                var events = messages.next().getEventsList();
-                if (!events.isEmpty()) {
-                    listener.accept(events.stream().map(prefix::change).toList());
-                }
-            }
-        } catch (StatusRuntimeException _) { // the normal end of a watch
-            channel.resetConnectBackoff();
+            authenticated(used, spec.length(), it -> new GrpcWatchStream(it, prefix, spec))
+                    .run(listener);
+        } catch (StatusException | StatusRuntimeException _) { // the normal end of a watch
+            used.resetConnectBackoff();
         }
     }
 
     @Override
+    public Optional<String> version() {
+        return status().map(StatusResponse::getVersion);
+    }
+
+    @Override
     public OptionalLong leaderTerm() {
+        return status().filter(it -> it.getLeader() == it.getHeader().getMemberId())
+                .map(it -> OptionalLong.of(it.getRaftTerm()))
+                .orElse(OptionalLong.empty());
+    }
+
+    private Optional<StatusResponse> status() {
         try {
-            var status =
-                    call(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
-            return status.getLeader() == status.getHeader().getMemberId()
-                    ? OptionalLong.of(status.getRaftTerm())
-                    : OptionalLong.empty();
+            return Optional.of(
+                    call(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance()));
         } catch (StatusRuntimeException _) {
-            return OptionalLong.empty();
+            return Optional.empty();
         }
     }
 
@@ -193,15 +207,7 @@ public final class GrpcCheckClient implements CheckClient {
     public Optional<KvHash> hash(long revision) {
         try {
             var request = HashKVRequest.newBuilder().setRevision(revision).build();
-            var sum =
-                    authenticated(
-                            HASH_TIMEOUT,
-                            it ->
-                                    ClientCalls.blockingUnaryCall(
-                                            it,
-                                            MaintenanceGrpc.getHashKVMethod(),
-                                            CallOptions.DEFAULT,
-                                            request));
+            var sum = call(MaintenanceGrpc.getHashKVMethod(), request, HASH_TIMEOUT);
             return Optional.of(
                     new KvHash(sum.getCompactRevision(), Integer.toUnsignedLong(sum.getHash())));
         } catch (StatusRuntimeException _) {
@@ -210,21 +216,27 @@ public final class GrpcCheckClient implements CheckClient {
     }
 
     private <Q, A> A call(MethodDescriptor<Q, A> method, Q request) {
+        return call(method, request, config.timeout());
+    }
+
+    private <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Duration limit) {
         return authenticated(
-                config.timeout(),
+                channel,
+                limit,
                 it -> ClientCalls.blockingUnaryCall(it, method, CallOptions.DEFAULT, request));
     }
 
     /** Only a request that was rejected for its token, and so not applied, is sent again. */
-    private <T> T authenticated(Duration limit, Function<Channel, T> call) {
+    private <T> T authenticated(Channel used, Duration limit, Function<Channel, T> call) {
         var limited =
                 GrpcChannels.withDeadline(
-                        channel, Deadline.after(limit.toNanos(), TimeUnit.NANOSECONDS));
+                        used, Deadline.after(limit.toNanos(), TimeUnit.NANOSECONDS));
         return LoginInterceptor.callAs(config.credentials(), limited, call);
     }
 
     @Override
     public void close() {
         channel.shutdownNow();
+        congested.shutdownNow();
     }
 }

@@ -30,11 +30,12 @@ record PrefixCodec(String text) {
                 : ByteString.EMPTY;
     }
 
-    RangeRequest range(String key, boolean serializable) {
+    RangeRequest range(String key, OpRequest request) {
         return RangeRequest.newBuilder()
                 .setKey(key(key))
                 .setRangeEnd(rangeEnd(key))
-                .setSerializable(serializable)
+                .setSerializable(request.verb() == OpRequest.Type.SERIALIZABLE)
+                .setRevision(request.revision())
                 .build();
     }
 
@@ -59,19 +60,19 @@ record PrefixCodec(String text) {
                     .setModRevision(guard.revision());
         }
         for (var key : request.reads()) {
-            txn.addSuccessBuilder().setRequestRange(range(key, false));
-            txn.addFailureBuilder().setRequestRange(range(key, false));
+            txn.addSuccessBuilder().setRequestRange(range(key, request));
+            txn.addFailureBuilder().setRequestRange(range(key, request));
         }
         request.writes()
                 .forEach(it -> txn.addSuccessBuilder().setRequestPut(put(it, request.lease())));
         return txn.build();
     }
 
-    WatchRequest watch(long revision) {
+    WatchRequest watch(String key, long revision) {
         var watch = WatchRequest.newBuilder();
         watch.getCreateRequestBuilder()
-                .setKey(key(""))
-                .setRangeEnd(rangeEnd(""))
+                .setKey(key(key))
+                .setRangeEnd(rangeEnd(key))
                 .setStartRevision(revision);
         return watch.build();
     }

@@ -11,6 +11,7 @@ public interface History {
 
     /** A filter that selects lines before they are parsed. */
     interface LineFilter {
+        /** An operation is a request with its outcome: a unary call or a short watch. */
         boolean accepts(int number, boolean isOperation);
     }
 }

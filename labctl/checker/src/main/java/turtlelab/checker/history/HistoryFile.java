@@ -7,15 +7,21 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.ObjIntConsumer;
+import java.util.stream.IntStream;
 
 /** A history file written by {@link HistoryWriter}. CRLF and a byte order mark are tolerated. */
 public record HistoryFile(Path file) implements History {
 
     private static final int MAX_LINE_BYTES = 16 << 20;
     private static final byte[] BOM = "\uFEFF".getBytes(UTF_8);
-    private static final byte[] BEGIN =
-            "{\"is\":\"begin\",\"format\":%d,".formatted(HistoryLine.Begin.FORMAT).getBytes(UTF_8);
+    private static final List<byte[]> BEGINS =
+            IntStream.rangeClosed(1, HistoryLine.Begin.FORMAT)
+                    .mapToObj(
+                            it -> "{\"is\":\"begin\",\"format\":%d,".formatted(it).getBytes(UTF_8))
+                    .toList();
+    private static final byte[] WATCH = "{\"is\":\"watch\"".getBytes(UTF_8);
     private static final byte[] OPERATION = "{\"is\":\"op\"".getBytes(UTF_8);
     private static final byte[] END = "{\"is\":\"end\"".getBytes(UTF_8);
 
@@ -79,7 +85,7 @@ public record HistoryFile(Path file) implements History {
         }
 
         private void processLine(int from, int to) throws IOException {
-            if (++number == 1 && !startsWith(from, to, BEGIN)) {
+            if (++number == 1 && BEGINS.stream().noneMatch(it -> startsWith(from, to, it))) {
                 throw new CorruptException(
                         file, 1, "not a history recorded by this version of `labctl check`");
             }
@@ -94,7 +100,8 @@ public record HistoryFile(Path file) implements History {
                                 + " file as it was recorded");
             }
             ended = startsWith(from, to, END);
-            if (filter.accepts(number, startsWith(from, to, OPERATION))) {
+            if (filter.accepts(
+                    number, startsWith(from, to, OPERATION) || startsWith(from, to, WATCH))) {
                 parser.add(number, text, from, to);
             }
         }

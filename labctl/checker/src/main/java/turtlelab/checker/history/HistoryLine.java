@@ -11,6 +11,10 @@ import java.util.List;
     @JsonSubTypes.Type(name = "op", value = HistoryLine.Operation.class),
     @JsonSubTypes.Type(name = "events", value = HistoryLine.Events.class),
     @JsonSubTypes.Type(name = "resumed", value = HistoryLine.Resumed.class),
+    @JsonSubTypes.Type(name = "skipped", value = HistoryLine.Skipped.class),
+    @JsonSubTypes.Type(name = "watch", value = HistoryLine.Watch.class),
+    @JsonSubTypes.Type(name = "process", value = HistoryLine.ProcessState.class),
+    @JsonSubTypes.Type(name = "crash", value = HistoryLine.Crash.class),
     @JsonSubTypes.Type(name = "leader", value = HistoryLine.Leader.class),
     @JsonSubTypes.Type(name = "struck", value = HistoryLine.Injected.class),
     @JsonSubTypes.Type(name = "healed", value = HistoryLine.Healed.class),
@@ -26,10 +30,26 @@ public sealed interface HistoryLine {
      * The first line.
      *
      * @param recovery how soon after healing the cluster must accept writes again
+     * @param external whether the cluster is no lab, so that its faults and exits are unknown
+     * @param started the date and time; this and the following are empty in format 1
+     * @param command the command line that repeats the run
      */
-    record Begin(int format, String title, List<String> members, long recovery)
+    record Begin(
+            int format,
+            String title,
+            List<String> members,
+            long recovery,
+            boolean external,
+            String started,
+            long seed,
+            String command,
+            List<String> versions)
             implements HistoryLine {
-        public static final int FORMAT = 1;
+        public static final int FORMAT = 2;
+
+        public Begin {
+            external |= format == 1 && title.startsWith("The cluster at "); // it had no such field
+        }
 
         @Override
         public long at() {
@@ -65,6 +85,54 @@ public sealed interface HistoryLine {
 
     /** A new watch resumed where the previous one stopped. */
     record Resumed(String member, long at, long revision) implements HistoryLine {}
+
+    /** A member's watch from a revision was canceled by a compaction, and continues there. */
+    record Skipped(String member, long at, long revision, long compacted) implements HistoryLine {
+        @Override
+        public String toString() {
+            return "the watch at %s from revision %d: compacted at %d"
+                    .formatted(member, revision, compacted);
+        }
+    }
+
+    /**
+     * A short watch from a chosen revision, with all its responses.
+     *
+     * @param key a key, or a prefix if it is empty or ends in a slash
+     */
+    record Watch(
+            String member, long at, long until, String key, long revision, List<WatchReply> replies)
+            implements HistoryLine {
+
+        public boolean covers(String other) {
+            return key.isEmpty() || key.endsWith("/") ? other.startsWith(key) : other.equals(key);
+        }
+
+        @Override
+        public String toString() {
+            return "a client at %s: watch %s from revision %d: %s"
+                    .formatted(
+                            member,
+                            key.isEmpty() ? "all keys" : key,
+                            revision,
+                            WatchReply.summary(replies));
+        }
+    }
+
+    /** A node's process has ended or started, for any reason. */
+    record ProcessState(String member, long at, boolean running) implements HistoryLine {}
+
+    /**
+     * A node panicked, or exited although nothing had stopped it.
+     *
+     * @param log the lines of its log that show it
+     */
+    record Crash(String member, long at, List<String> log) implements HistoryLine {
+        @Override
+        public String toString() {
+            return "the log of %s: %s".formatted(member, String.join(" | ", log));
+        }
+    }
 
     /** A member reports that it is the leader. */
     record Leader(String member, long at, long term) implements HistoryLine {}

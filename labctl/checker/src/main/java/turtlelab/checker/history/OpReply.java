@@ -1,6 +1,8 @@
 package turtlelab.checker.history;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The result of a request.
@@ -20,6 +22,28 @@ public record OpReply(
         FAILED,
         /** The request may have taken effect, or may do so later. */
         UNKNOWN
+    }
+
+    /** An error with which a working cluster answers, and which has no effect. */
+    public enum Rejection {
+        COMPACTED("required revision has been compacted"),
+        FUTURE_REVISION("required revision is a future revision"),
+        LEASE_NOT_FOUND("requested lease not found");
+
+        private final String text;
+
+        Rejection(String text) {
+            this.text = text;
+        }
+
+        /** Goes by etcd's text, since the Lock call loses the status code. */
+        public static Optional<Rejection> of(String error) {
+            return Stream.of(values()).filter(it -> error.endsWith(it.text)).findFirst();
+        }
+
+        public OpReply reply() {
+            return error(Outcome.FAILED, text);
+        }
     }
 
     /** A key with its value, and the revision that wrote it. */
@@ -44,6 +68,15 @@ public record OpReply(
 
     public boolean succeeded() {
         return outcome == Outcome.OK;
+    }
+
+    public boolean rejectedAs(Rejection rejection) {
+        return outcome == Outcome.FAILED && why.endsWith(rejection.text);
+    }
+
+    /** Whether the cluster served the request: it succeeded or was rejected. */
+    public boolean served() {
+        return succeeded() || (outcome == Outcome.FAILED && Rejection.of(why).isPresent());
     }
 
     @Override

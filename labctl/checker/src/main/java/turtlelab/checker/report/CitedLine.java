@@ -24,10 +24,13 @@ record CitedLine(int number, HistoryLine line) {
     }
 
     RunTimeline.Interval interval() {
-        return new RunTimeline.Interval(
-                label(),
-                line.at(),
-                line instanceof HistoryLine.Operation it ? it.until() : line.at());
+        long until =
+                switch (line) {
+                    case HistoryLine.Operation it -> it.until();
+                    case HistoryLine.Watch it -> it.until();
+                    default -> line.at();
+                };
+        return new RunTimeline.Interval(label(), line.at(), until);
     }
 
     @Override

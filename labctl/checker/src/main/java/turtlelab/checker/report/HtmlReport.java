@@ -35,7 +35,12 @@ public final class HtmlReport {
                 verdict.validity().name(),
                 verdict.validity(),
                 verdict.reason());
-        add("<h2>Timeline</h2><p>{}<br>{}</p>", timeline.title(), timeline.summary());
+        add("<h2>Run</h2><p>{}", timeline.title());
+        timeline.origin().forEach(it -> add("<br>{}", it));
+        add(
+                "</p><h2>Timeline</h2><p>{}<br>{}</p>",
+                timeline.summary(),
+                timeline.longestUnavailability());
         draw(TimelineChart.of(verdict));
         add("<h2>Guarantees</h2><table>");
         for (var it : verdict.results()) {
@@ -56,7 +61,11 @@ public final class HtmlReport {
 
     private void show(String heading, Counterexample example) {
         var cited = CitedLine.in(verdict, example);
-        add("<section><h2>{}</h2><p>{}</p><ul>", heading, example.description());
+        add(
+                "<section><h2>{}</h2><p>{} [{}]</p><ul>",
+                heading,
+                example.description(),
+                example.kind());
         cited.forEach(it -> add("<li>{}", it));
         add("</ul>");
         draw(TimelineChart.around(cited, verdict.timeline()));
@@ -67,14 +76,18 @@ public final class HtmlReport {
         add("<table class='chart'>");
         for (var lane : chart.lanes()) {
             add("<tr><th scope='row'>{}<td><svg class='{}'>", lane.label(), lane.style());
-            for (var it : lane.intervals()) {
+            for (var bar : lane.bars()) {
+                var it = bar.interval();
                 double from = chart.position(it.from());
                 add(
-                        "<rect x='{}' width='{}' height='14'>",
+                        "<rect x='{}' y='{}' width='{}' height='{}'>",
                         percent(from),
-                        percent(Math.max(0.001, chart.position(it.to()) - from)));
+                        percent(1 - bar.height()),
+                        percent(Math.max(0.001, chart.position(it.to()) - from)),
+                        percent(bar.height()));
                 add(
-                        "<title>{} to {}</title></rect>",
+                        "<title>{}, {} to {}</title></rect>",
+                        it.name(),
                         RunTimeline.seconds(it.from()),
                         RunTimeline.seconds(it.to()));
             }

@@ -5,8 +5,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
+import turtlelab.checker.history.HistoryLine;
 import turtlelab.checker.result.CheckVerdict;
 import turtlelab.checker.result.Counterexample;
+import turtlelab.checker.result.RunTimeline;
 
 /** A machine-readable report. */
 public final class JsonReport {
@@ -24,6 +26,8 @@ public final class JsonReport {
                         .put("unanswered", timeline.unsuccessful())
                         .put("faults", timeline.faults().size())
                         .put("elections", timeline.elections());
+        addOrigin(timeline.begin(), json);
+        addTimeline(timeline, json);
         var guarantees = json.putObject("promises");
         for (var result : verdict.results()) {
             var guarantee =
@@ -31,18 +35,58 @@ public final class JsonReport {
                             .putObject(jsonName(result.guarantee()))
                             .put("standing", jsonName(result.validity()))
                             .put("grounds", result.details());
-            add(result.violations(), guarantee.putArray("breaches"));
+            add(verdict, result.violations(), guarantee.putArray("breaches"));
         }
-        add(verdict.allowedAnomalies(), json.putArray("surprises"));
+        add(verdict, verdict.allowedAnomalies(), json.putArray("surprises"));
         return json;
     }
 
-    private static void add(List<Counterexample> examples, ArrayNode to) {
+    private static void addOrigin(HistoryLine.Begin begin, ObjectNode json) {
+        if (!begin.command().isEmpty()) {
+            json.put("started", begin.started())
+                    .put("seed", begin.seed())
+                    .put("command", begin.command());
+            begin.versions().forEach(json.putArray("versions")::add);
+        }
+    }
+
+    private static void addTimeline(RunTimeline timeline, ObjectNode json) {
+        var outages = json.putObject("longestUnavailability").put("reads", 0.0).put("writes", 0.0);
+        timeline.outages().forEach(it -> outages.put(it.name(), (it.to() - it.from()) / 1e9));
+        var over = json.putObject("timeline");
+        var samples = over.putArray("samples");
+        for (var it : timeline.samples()) {
+            addInterval(it.from(), it.to(), samples)
+                    .put("requests", it.requests())
+                    .put("errors", it.errors())
+                    .put("p50Millis", it.median() / 1e6)
+                    .put("p99Millis", it.p99() / 1e6);
+        }
+        var faults = over.putArray("faults");
+        timeline.faults()
+                .forEach(it -> addInterval(it.from(), it.to(), faults).put("fault", it.name()));
+        var leaders = over.putArray("leaders");
+        timeline.leaders()
+                .forEach(it -> addInterval(it.from(), it.to(), leaders).put("member", it.name()));
+    }
+
+    private static ObjectNode addInterval(long from, long to, ArrayNode array) {
+        return array.addObject().put("from", from / 1e9).put("to", to / 1e9);
+    }
+
+    private static void add(CheckVerdict verdict, List<Counterexample> examples, ArrayNode to) {
         for (var example : examples) {
-            example.lines()
-                    .forEach(
-                            to.addObject().put("what", example.description()).putArray("lines")
-                                    ::add);
+            var json =
+                    to.addObject()
+                            .put("kind", example.kind().toString())
+                            .put("what", example.description());
+            example.lines().forEach(json.putArray("lines")::add);
+            var evidence = json.putArray("evidence");
+            for (var cited : CitedLine.in(verdict, example)) {
+                addInterval(cited.interval().from(), cited.interval().to(), evidence)
+                        .put("line", cited.number())
+                        .put("text", cited.line().toString());
+            }
         }
     }
 

@@ -1,7 +1,6 @@
 package turtlelab.checker.report;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 import turtlelab.checker.result.CheckVerdict;
@@ -32,7 +31,9 @@ public final class TextReport {
 
     private void write() {
         addWrapped("", verdict.timeline().title());
+        verdict.timeline().origin().forEach(it -> addWrapped("", it));
         addWrapped("", verdict.timeline().summary());
+        addWrapped("", verdict.timeline().longestUnavailability());
         lines.add("");
         draw(TimelineChart.of(verdict));
         lines.add("");
@@ -55,7 +56,7 @@ public final class TextReport {
             if (!result.violations().isEmpty()) {
                 lines.add("");
                 addWrapped("Violated: ", result.guarantee().description());
-                show("Observed: ", result.violations().getFirst());
+                result.violations().forEach(it -> show("Observed: ", it));
             }
         }
         for (var allowed : verdict.allowedAnomalies()) {
@@ -67,7 +68,7 @@ public final class TextReport {
     }
 
     private void show(String prefix, Counterexample example) {
-        addWrapped(prefix, example.description());
+        addWrapped(prefix, "%s [%s]".formatted(example.description(), example.kind()));
         var cited = CitedLine.in(verdict, example);
         cited.forEach(it -> addWrapped("  * ", it.toString()));
         draw(TimelineChart.around(cited, verdict.timeline()));
@@ -95,25 +96,29 @@ public final class TextReport {
 
     private static String strip(TimelineChart chart, TimelineChart.Lane lane, int columns) {
         var strip = ".".repeat(columns).toCharArray();
-        char symbol =
-                switch (lane.style()) {
-                    case WRITES -> '#';
-                    case LEADER -> '=';
-                    case FAULT -> 'x';
-                    case EXHIBIT -> '!';
-                };
-        for (var interval : lane.intervals()) {
+        for (var bar : lane.bars()) {
+            var interval = bar.interval();
             int from =
                     Math.min(
                             columns - 1,
                             (int) Math.round(chart.position(interval.from()) * columns));
-            Arrays.fill(
-                    strip,
-                    from,
-                    Math.max(from + 1, (int) Math.round(chart.position(interval.to()) * columns)),
-                    symbol);
+            int to = Math.max(from + 1, (int) Math.round(chart.position(interval.to()) * columns));
+            char symbol = symbol(lane.style(), bar.height());
+            for (int i = from; i < to; i++) {
+                strip[i] = strip[i] == '.' || symbol > strip[i] ? symbol : strip[i];
+            }
         }
         return new String(strip);
+    }
+
+    private static char symbol(TimelineChart.Style style, double height) {
+        return switch (style) {
+            case WRITES -> '#';
+            case LEADER -> '=';
+            case FAULT -> 'x';
+            case EXHIBIT -> '!';
+            case LATENCY, ERRORS -> Character.forDigit((int) Math.ceil(9 * height), 10);
+        };
     }
 
     private void addWrapped(String prefix, String text) {

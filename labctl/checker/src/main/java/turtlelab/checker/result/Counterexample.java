@@ -7,4 +7,4 @@ import java.util.List;
  *
  * @param lines the numbers of the history lines that show it
  */
-public record Counterexample(String description, List<Integer> lines) {}
+public record Counterexample(AnomalyKind kind, String description, List<Integer> lines) {}

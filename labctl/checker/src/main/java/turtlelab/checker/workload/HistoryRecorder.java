@@ -2,9 +2,12 @@ package turtlelab.checker.workload;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import turtlelab.checker.client.CheckClient;
 import turtlelab.checker.history.HistoryLine;
 import turtlelab.checker.history.OpReply;
@@ -24,11 +27,11 @@ public final class HistoryRecorder implements AutoCloseable {
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(45);
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
     private static final String ALL = "";
+    static final String LAST_KEY = "end";
 
     private final List<CheckClient> members;
     private final Clock time;
     private final HistorySink sink;
-    private final SplittableRandom random;
     private final WorkloadThreads clients = new WorkloadThreads();
     private final WorkloadThreads observers = new WorkloadThreads();
     private final List<WatchRecorder> watchers = new ArrayList<>();
@@ -43,32 +46,38 @@ public final class HistoryRecorder implements AutoCloseable {
         }
     }
 
-    /** Takes ownership of the member clients and closes them in the end. */
+    /**
+     * Takes ownership of the member clients and closes them in the end.
+     *
+     * @param leaseIds not from the plan's seed: a repeated run may meet the leases of the first
+     */
     public HistoryRecorder(
             List<CheckClient> members,
             Consumer<HistoryLine> history,
             Clock time,
-            SplittableRandom random) {
+            RandomGenerator leaseIds) {
         this.members = members;
         this.time = time;
-        this.sink = new HistorySink(history, time);
-        this.random = random;
+        this.sink = new HistorySink(history, time, leaseIds.nextLong(1, 1L << 48));
     }
 
     public void begin(RecordingPlan plan) throws StartException, InterruptedException {
         long revision = requireEmptyPrefix();
-        sink.begin(
-                new HistoryLine.Begin(
-                        HistoryLine.Begin.FORMAT,
-                        plan.title(),
-                        members.stream().map(CheckClient::name).toList(),
-                        plan.recovery().toNanos()));
+        var versions =
+                InParallel.map(
+                        members, it -> it.name() + " reports " + it.version().orElse("none"));
+        sink.begin(plan.firstLine(members.stream().map(CheckClient::name).toList(), versions));
+        var known = new KnownRevisions(revision);
+        var random = new SplittableRandom(plan.origin().seed());
         for (var member : members) {
-            var watcher = new WatchRecorder(member, sink, revision);
+            var watcher = new WatchRecorder(member, sink, known, revision);
             watchers.add(watcher);
             observers.start("watch", watcher::watchOnce);
             observers.start("role", watcher::pollRole);
-            startClients(member, plan);
+            for (var workloads : workloadsByClient(plan)) {
+                var client = new RecordingClient(member, sink, random.split());
+                startClient(new OperationGenerator(client, known), workloads, plan);
+            }
         }
     }
 
@@ -94,29 +103,35 @@ public final class HistoryRecorder implements AutoCloseable {
         }
     }
 
-    private void startClients(CheckClient member, RecordingPlan plan) {
-        var nonBlocking =
-                plan.workloads().stream().filter(OperationGenerator::isNonBlocking).toList();
-        for (int i = 0; i < plan.clients() && !nonBlocking.isEmpty(); i++) {
-            startClient(member, nonBlocking, plan.rate());
-        }
-        plan.workloads().stream()
-                .filter(it -> !OperationGenerator.isNonBlocking(it))
-                .forEach(it -> startClient(member, List.of(it), Double.MAX_VALUE));
+    private static List<List<Workload>> workloadsByClient(RecordingPlan plan) {
+        var shared = plan.workloads().stream().filter(Workload::isNonBlocking).toList();
+        var dedicated = plan.workloads().stream().filter(it -> !it.isNonBlocking()).map(List::of);
+        var copies = Collections.nCopies(shared.isEmpty() ? 0 : plan.clients(), shared);
+        return Stream.concat(copies.stream(), dedicated).toList();
     }
 
-    private void startClient(CheckClient member, List<Workload> workloads, double rate) {
-        var client = new RecordingClient(member, sink, random.split());
+    private void startClient(
+            OperationGenerator generator, List<Workload> workloads, RecordingPlan plan) {
+        long start = plan.startOf(workloads.getFirst()).toNanos();
         clients.start(
                 "client",
                 () -> {
-                    if ((double) sink.operations() > rate * (sink.now() / 1e9)) {
+                    if (sink.now() < start || sink.exceeds(plan.rate())) {
                         time.pause(POLL_INTERVAL);
                     } else {
-                        new OperationGenerator(client)
-                                .runOnce(workloads.get(client.pick(workloads.size())));
+                        generator.client().nextRound();
+                        generator.runOnce(workloads.get(generator.client().pick(workloads.size())));
                     }
                 });
+    }
+
+    public void processChanged(String member, boolean running) {
+        sink.write(new HistoryLine.ProcessState(member, sink.now(), running));
+    }
+
+    /** Records a panic or an unexpected exit, with the lines of the node's log that show it. */
+    public void crashed(String member, List<String> log) {
+        sink.write(new HistoryLine.Crash(member, sink.now(), log));
     }
 
     public void injected(int fault, String description) {
@@ -140,30 +155,40 @@ public final class HistoryRecorder implements AutoCloseable {
     }
 
     /** Stops the load, waits until every watch has delivered a final write, and collects hashes. */
-    public void end() throws InterruptedException {
+    public void catchUp() throws InterruptedException {
         clients.finish();
         var deadline = Deadline.in(CATCH_UP_TIMEOUT, time);
         long last = lastWrite(deadline);
         if (last > 0) {
             for (var watcher : watchers) {
-                deadline.await(
-                        POLL_INTERVAL,
-                        () -> watcher.revision() >= last && watcher.recordHash(last));
+                watcher.catchUp(last, deadline);
             }
         }
-        observers.stopNow();
-        observers.finish();
+    }
+
+    /** Completes the history. Without {@link #catchUp}, its result is at best inconclusive. */
+    public void end() throws InterruptedException {
+        for (var threads : List.of(clients, observers)) {
+            threads.stopNow();
+            threads.finish();
+        }
         sink.write(new HistoryLine.End(sink.now(), abortReason));
     }
 
-    /** The revision of a final write; 0 if the cluster accepts none. */
+    /**
+     * The revision of a final write; 0 if the cluster accepts none. Of members that have diverged
+     * it prefers one that is ahead, since the others' revisions may be compacted there.
+     */
     private long lastWrite(Deadline deadline) throws InterruptedException {
+        long delivered = watchers.stream().mapToLong(WatchRecorder::revision).max().orElse(0);
         for (int attempt = 0; !deadline.isOver(); attempt++) {
             var client =
                     new RecordingClient(
-                            members.reversed().get(attempt % members.size()), sink, random);
-            var reply = client.send(OpRequest.put("end", client.newValue(), 0));
-            if (reply.succeeded()) {
+                            members.reversed().get(attempt % members.size()),
+                            sink,
+                            new SplittableRandom(0));
+            var reply = client.send(OpRequest.put(LAST_KEY, client.newValue(), 0));
+            if (reply.succeeded() && (reply.revision() > delivered || attempt >= members.size())) {
                 return reply.revision();
             }
         }

@@ -10,14 +10,20 @@ import turtlelab.common.base.Clock;
 /** The history output and the clock that all threads of a recording share. */
 final class HistorySink {
 
+    /** The events of short watches that take as much space as one operation. */
+    private static final int EVENTS_PER_OPERATION = 4;
+
     private final Consumer<HistoryLine> history;
     private final Clock time;
     private volatile long origin;
     private final AtomicInteger clients = new AtomicInteger();
     private final AtomicLong operations = new AtomicLong();
+    private final AtomicLong replayedEvents = new AtomicLong();
+    private final AtomicLong leases;
     private long term;
 
-    HistorySink(Consumer<HistoryLine> history, Clock time) {
+    HistorySink(Consumer<HistoryLine> history, Clock time, long firstLease) {
+        this.leases = new AtomicLong(firstLease);
         this.history = history;
         this.time = time;
     }
@@ -40,6 +46,8 @@ final class HistorySink {
         history.accept(line);
         if (line instanceof HistoryLine.Operation) {
             operations.incrementAndGet();
+        } else if (line instanceof HistoryLine.Watch watch) {
+            watch.replies().forEach(it -> replayedEvents.addAndGet(it.changes().size()));
         }
     }
 
@@ -53,6 +61,16 @@ final class HistorySink {
 
     int newClient() {
         return clients.incrementAndGet();
+    }
+
+    long newLease() {
+        return leases.getAndIncrement();
+    }
+
+    /** Whether the history has grown faster than by this many operations per second. */
+    boolean exceeds(double rate) {
+        return (double) operations.get() + (double) replayedEvents.get() / EVENTS_PER_OPERATION
+                > rate * (now() / 1e9);
     }
 
     long operations() {

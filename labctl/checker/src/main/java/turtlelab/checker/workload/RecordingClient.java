@@ -1,8 +1,9 @@
 package turtlelab.checker.workload;
 
 import java.time.Duration;
-import java.util.random.RandomGenerator;
+import java.util.SplittableRandom;
 import turtlelab.checker.client.CheckClient;
+import turtlelab.checker.client.WatchSpec;
 import turtlelab.checker.history.HistoryLine;
 import turtlelab.checker.history.OpReply;
 import turtlelab.checker.history.OpRequest;
@@ -14,15 +15,26 @@ final class RecordingClient {
 
     private final CheckClient member;
     private final HistorySink sink;
-    private final RandomGenerator random;
+    private final SplittableRandom rounds;
+    private SplittableRandom random;
     private int number;
     private long values;
 
-    RecordingClient(CheckClient member, HistorySink sink, RandomGenerator random) {
+    RecordingClient(CheckClient member, HistorySink sink, SplittableRandom random) {
         this.member = member;
         this.sink = sink;
-        this.random = random;
+        this.rounds = random;
+        this.random = random.split();
         this.number = sink.newClient();
+    }
+
+    /** Starts a round, whose choices do not depend on the responses of earlier ones. */
+    void nextRound() {
+        random = rounds.split();
+    }
+
+    void watch(WatchSpec spec, Duration slowFor) throws InterruptedException {
+        new ShortWatchRecorder(sink, spec, slowFor).record(member);
     }
 
     OpReply send(OpRequest request) throws InterruptedException {
@@ -33,7 +45,7 @@ final class RecordingClient {
         if (reply.outcome() == OpReply.Outcome.UNKNOWN) {
             number = sink.newClient(); // the old client's request may stay in flight forever
         }
-        if (!reply.succeeded()) {
+        if (!reply.served()) {
             pause(ERROR_BACKOFF);
         }
         return reply;
@@ -45,7 +57,7 @@ final class RecordingClient {
     }
 
     long newLease() {
-        return random.nextLong(1, 1L << 48);
+        return sink.newLease();
     }
 
     /** A random number below {@code count}. */

@@ -1,5 +1,6 @@
 package turtlelab.checker.workload;
 
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
@@ -21,11 +22,49 @@ public enum Workload {
     /** Reads that may be stale. */
     SERIALIZABLE,
     /** A lock holder that pauses for longer than its lease TTL. */
-    SLEEPY_HOLDER;
+    SLEEPY_HOLDER,
+    /** Leases with several keys that are revoked, and then used again. */
+    REVOKES,
+    /** A client whose lease may expire while it waits for a lock. */
+    LOCK_WAITERS,
+    /** Reads at past, compacted and future revisions, also in read-only transactions. */
+    OLD_READS,
+    /** Short watches from such revisions, some with progress requests. */
+    WATCHES,
+    /** Watches whose reader is too slow. */
+    SLOW_WATCHES,
+    /** Compactions at recent revisions. */
+    COMPACTION,
+    /** Defragmentation of each member now and then. */
+    DEFRAGMENTATION,
+    /** Transactions that read at a past, compacted or future revision, and write. */
+    OLD_TXN,
+    /** All of the above. */
+    ALL;
 
-    /** The workloads that are not meant to show permitted anomalies. */
     public static Set<Workload> defaults() {
         return EnumSet.range(KEYS, LOCKS);
+    }
+
+    /** Resolves {@link #ALL}, and no choice to the defaults. The order is fixed, for the seed. */
+    public static Set<Workload> expand(Collection<Workload> chosen) {
+        if (chosen.contains(ALL)) {
+            return EnumSet.complementOf(EnumSet.of(ALL));
+        }
+        return chosen.isEmpty() ? defaults() : EnumSet.copyOf(chosen);
+    }
+
+    /** Whether it affects other users: it drops their history, blocks or may corrupt a member. */
+    public boolean isDestructive() {
+        return this == COMPACTION || this == DEFRAGMENTATION || this == OLD_TXN;
+    }
+
+    /** Whether it never waits; the others need dedicated clients. */
+    boolean isNonBlocking() {
+        return switch (this) {
+            case KEYS, CAS, TXN, RANGES, SERIALIZABLE, OLD_READS -> true;
+            default -> false;
+        };
     }
 
     @Override

@@ -2,6 +2,7 @@ package turtlelab.checker.bench;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -49,7 +50,12 @@ final class RecordingCost {
                                 Clock.SYSTEM,
                                 new SplittableRandom(1))) {
             recorder.begin(
-                    new RecordingPlan("", Workload.defaults(), 2, Double.MAX_VALUE, Duration.ZERO));
+                    new RecordingPlan(
+                            new RecordingPlan.Origin("", true, Instant.EPOCH, 1, "", ""),
+                            Workload.defaults(),
+                            2,
+                            Duration.ZERO,
+                            Duration.ZERO));
             Clock.SYSTEM.pause(Duration.ofSeconds(SECONDS)); // JIT warm-up
             for (int second = 0; second < SECONDS; second++) {
                 writes.set(second % 2 == 0);

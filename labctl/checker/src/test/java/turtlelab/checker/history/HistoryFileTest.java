@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.checker.fixture.ValidHistoryGenerator;
+import turtlelab.checker.fixture.EpisodeGenerator;
 
 class HistoryFileTest {
     private final List<HistoryLine> written = new ArrayList<>();
@@ -23,7 +23,7 @@ class HistoryFileTest {
     void write(@TempDir Path folder) throws IOException {
         file = folder.resolve("h.jsonl");
         try (var history = new HistoryWriter(file)) {
-            new ValidHistoryGenerator(1, history.andThen(written::add)).generate(200);
+            EpisodeGenerator.generate(1).forEach(history.andThen(written::add));
         }
         text = new ArrayList<>(Files.readAllLines(file));
     }
@@ -37,6 +37,15 @@ class HistoryFileTest {
     @Test
     void whatWasWrittenIsRead() throws Exception {
         assertThat(read()).isEqualTo(written);
+    }
+
+    @Test
+    void shortWatchesAreReadWithTheOperations() throws Exception {
+        var lines = new ArrayList<HistoryLine>();
+        new HistoryFile(file).read((_, isOperation) -> isOperation, (line, _) -> lines.add(line));
+        assertThat(lines)
+                .hasOnlyElementsOfTypes(HistoryLine.Operation.class, HistoryLine.Watch.class)
+                .hasAtLeastOneElementOfType(HistoryLine.Watch.class);
     }
 
     @Test

@@ -2,9 +2,12 @@ package turtlelab.checker.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import turtlelab.checker.fixture.HistoryBuilder;
 import turtlelab.checker.history.HistoryLine;
+import turtlelab.checker.history.OpReply;
+import turtlelab.checker.history.OpRequest;
 import turtlelab.checker.result.CheckVerdict;
 
 class ReportsTest {
@@ -41,6 +44,53 @@ class ReportsTest {
         assertThat(HtmlReport.of(verdict))
                 .contains("&lt;script>", "k=&lt;b>", "Verdict: broken")
                 .doesNotContain("<script", "<b>", "://");
+    }
+
+    @Test
+    void everyReportTellsHowToRepeatTheRunAndHowLongItWasUnavailable() throws Exception {
+        var history = new HistoryBuilder().put(2, "k", "one");
+        history.lines.set(
+                0,
+                new HistoryLine.Begin(
+                        2,
+                        "A lab",
+                        List.of("a", "b"),
+                        0,
+                        false,
+                        "2026-01-02",
+                        7,
+                        "labctl check --seed=7",
+                        List.of("a 3.4.23")));
+        history.after(1000)
+                .operation(
+                        OpRequest.put("k", "x", 0),
+                        OpReply.error(OpReply.Outcome.UNKNOWN, "timed out"));
+        var run = history.after(2100).put(3, "k", "two").verdict();
+
+        for (var report : List.of(String.join("\n", TextReport.of(run, 120)), HtmlReport.of(run))) {
+            assertThat(report)
+                    .contains(
+                            "2026-01-02",
+                            "Seed: 7",
+                            "a 3.4.23",
+                            "labctl check --seed=7",
+                            "Longest unavailability: writes 3.0 s, from 0.1 s.",
+                            "p99, max 0.5 ms",
+                            "errors, max 100%");
+        }
+        var json = JsonReport.of(run);
+        assertThat(json.at("/seed").asLong()).isEqualTo(7);
+        assertThat(json.at("/longestUnavailability/writes").asDouble()).isEqualTo(3.0);
+        assertThat(json.at("/timeline/samples").findValuesAsText("errors"))
+                .containsExactly("0", "1", "0");
+    }
+
+    @Test
+    void theJsonHasTheRequestsAndResponses() {
+        var example = JsonReport.of(verdict).at("/promises/order/breaches/0");
+        assertThat(example.at("/kind").asText()).isEqualTo("stale-revision");
+        assertThat(example.at("/evidence/0/text").asText())
+                .isEqualTo("client 1 at a: put k=two: written at revision 3");
     }
 
     @Test

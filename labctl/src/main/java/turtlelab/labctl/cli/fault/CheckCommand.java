@@ -19,10 +19,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import turtlelab.checker.check.Checker;
+import turtlelab.checker.check.UncheckableHistoryException;
 import turtlelab.checker.history.HistoryFile;
 import turtlelab.checker.report.HtmlReport;
 import turtlelab.checker.report.JsonReport;
 import turtlelab.checker.report.TextReport;
+import turtlelab.checker.result.CheckVerdict;
 import turtlelab.common.base.Json;
 import turtlelab.drivers.exec.CtrlCHandler;
 import turtlelab.labctl.cli.support.ExitCodes;
@@ -40,6 +42,7 @@ import turtlelab.labctl.cli.support.OptionValues;
         footer = {
             "%nExamples:",
             "  labctl check --for 60s --faults random",
+            "  labctl check --for 60s --workload all",
             "  labctl check --for 5s --inject-anomaly stale-read",
             "  labctl check --endpoints http://127.0.0.1:2379",
             "  labctl check monday.jsonl"
@@ -101,7 +104,14 @@ public final class CheckCommand implements Callable<Integer> {
                                 err.println(
                                         "labctl: interrupted; healing, then checking the"
                                                 + " history"))) {
-            recording.record(options, resolve(file));
+            recording.record(
+                    options,
+                    resolve(file),
+                    Objects.requireNonNull(spec)
+                            .root()
+                            .commandLine()
+                            .getParseResult()
+                            .originalArgs());
             return check(
                     file,
                     Optional.of(
@@ -136,7 +146,7 @@ public final class CheckCommand implements Callable<Integer> {
                         "Checking "
                                 + file
                                 + report.map(it -> "; the HTML report is " + it).orElse(""));
-        var verdict = Checker.check(new HistoryFile(resolve(file)));
+        var verdict = verdict(file);
         if (json) {
             streams.out()
                     .println(Json.pretty(JsonReport.of(verdict).put("history", file.toString())));
@@ -152,6 +162,14 @@ public final class CheckCommand implements Callable<Integer> {
             case BROKEN -> ExitCodes.CHECK_FAILED;
             case UNPROVED, UNTRIED -> ExitCodes.INCONCLUSIVE;
         };
+    }
+
+    private CheckVerdict verdict(Path file) throws IOException {
+        try {
+            return Checker.check(new HistoryFile(resolve(file)));
+        } catch (UncheckableHistoryException e) {
+            throw OptionValues.invalid("%s:%d: %s".formatted(file, e.line(), e.getMessage()));
+        }
     }
 
     private Path resolve(Path file) {

@@ -3,10 +3,15 @@ package turtlelab.labctl.cli.fault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -16,20 +21,17 @@ import turtlelab.checker.workload.HistoryRecorder;
 import turtlelab.checker.workload.RecordingPlan;
 import turtlelab.checker.workload.Workload;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.labctl.check.CheckRun;
 import turtlelab.labctl.check.CheckTarget;
 import turtlelab.labctl.cli.support.ClientVariables;
 import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.LabctlVersion;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.fault.schedule.FaultScript;
 
 /** The recording options of {@code labctl check}, and the code that runs the recording. */
 final class RecordOptions {
-
-    /**
-     * A long run is rate-limited to this many operations, which can be checked in labctl's heap.
-     */
-    private static final double MAX_OPERATIONS = 1e6;
 
     private static final int MAX_CLIENTS = 64;
 
@@ -47,8 +49,16 @@ final class RecordOptions {
             names = "--workload",
             split = ",",
             paramLabel = "NAME",
-            description = "Some of ${COMPLETION-CANDIDATES} (default: all but the last two).")
+            description = "Some of ${COMPLETION-CANDIDATES} (default: the first six).")
     private List<Workload> workloads = List.of();
+
+    @Option(
+            names = "--allow-destructive",
+            description =
+                    "With --endpoints, allow the workloads compaction, defragmentation and old-txn."
+                        + " They drop the history of all keys, block members, and corrupt some etcd"
+                        + " releases.")
+    private boolean allowDestructive;
 
     @Option(
             names = "--clients",
@@ -86,14 +96,19 @@ final class RecordOptions {
                             + " eight without pre-vote).")
     private @Nullable String recovery;
 
-    /** Writes a complete history to a new file. An interrupt ends the load early. */
-    void record(LabOptions lab, Path file) throws IOException, InterruptedException {
+    /**
+     * Writes a complete history to a new file. An interrupt ends the load early.
+     *
+     * @param args those of labctl
+     */
+    void record(LabOptions lab, Path file, List<String> args)
+            throws IOException, InterruptedException {
         var target = target(lab);
         target.lab()
                 .ifPresent(it -> it.faultDaemon().requireFullSpeed("a check would prove nothing"));
         var script = faults.isEmpty() ? FaultScript.NONE : scripting.script(faults, lab);
-        var plan = plan(target, script);
         var err = lab.session().streams().err();
+        var plan = plan(target, origin(target, script, args), script, err::println);
         var time = lab.session().context().time();
         try (var history = new HistoryWriter(file);
                 var recorder =
@@ -105,25 +120,14 @@ final class RecordOptions {
                                 history,
                                 time,
                                 new SplittableRandom())) {
-            err.println(plan.title() + " Recording.");
+            err.printf("%s Recording with seed %d.%n", plan.origin().title(), scripting.seed());
             recorder.begin(plan);
-            var run = new CheckRun(recorder, time, err::println);
-            try {
-                if (target.lab().isPresent()) {
-                    run.runScript(
-                            target.lab().get(),
+            new CheckRun(recorder, time, err::println)
+                    .run(
+                            target.lab(),
                             script,
                             new CheckRun.Options(
                                     scripting.length(faults), plan.recovery(), scripting.force()));
-                } else {
-                    run.continueFor(scripting.length(faults).orElseThrow());
-                }
-            } catch (InterruptedException _) {
-                recorder.aborted("interrupted by the user");
-            }
-            var _ = Thread.interrupted(); // healing may have left it set
-            err.println("Waiting for all members to catch up.");
-            recorder.end();
         } catch (HistoryRecorder.StartException e) {
             Files.delete(file);
             throw new LabException(LabException.Kind.REFUSED, String.valueOf(e.getMessage()), e);
@@ -147,10 +151,7 @@ final class RecordOptions {
                         ClientVariables.files(lab.session().environment()).read());
     }
 
-    private RecordingPlan plan(CheckTarget target, FaultScript script) {
-        if (clients < 1 || clients > MAX_CLIENTS) {
-            throw OptionValues.invalid("--clients %d: use 1 to %d".formatted(clients, MAX_CLIENTS));
-        }
+    private RecordingPlan.Origin origin(CheckTarget target, FaultScript script, List<String> args) {
         var title =
                 "%s; faults: %s%s."
                         .formatted(
@@ -159,15 +160,54 @@ final class RecordOptions {
                                 anomaly == null
                                         ? ""
                                         : "; anomaly injected on the client side: " + anomaly);
-        var wanted = workloads.isEmpty() ? script.workloads() : Set.copyOf(workloads);
-        return new RecordingPlan(
+        var command = new ArrayList<>(List.of("labctl"));
+        command.addAll(args);
+        if (args.stream().noneMatch(it -> it.matches("--seed(=.*)?"))) {
+            command.add("--seed=" + scripting.seed());
+        }
+        return new RecordingPlan.Origin(
                 title,
-                wanted.isEmpty() ? Workload.defaults() : wanted,
+                target.lab().isEmpty(),
+                Instant.now().truncatedTo(ChronoUnit.SECONDS),
+                scripting.seed(),
+                ShellCommand.of(command).commandLine(),
+                "labctl " + LabctlVersion.get());
+    }
+
+    private RecordingPlan plan(
+            CheckTarget target,
+            RecordingPlan.Origin origin,
+            FaultScript script,
+            Consumer<String> notice) {
+        if (clients < 1 || clients > MAX_CLIENTS) {
+            throw OptionValues.invalid("--clients %d: use 1 to %d".formatted(clients, MAX_CLIENTS));
+        }
+        var wanted = Workload.expand(workloads.isEmpty() ? script.workloads() : workloads);
+        return new RecordingPlan(
+                origin,
+                origin.external() && !allowDestructive ? harmless(wanted, notice) : wanted,
                 clients,
-                MAX_OPERATIONS
-                        / (scripting.length(faults).orElse(script.length()).toSeconds() + 10.0),
+                scripting.length(faults).orElse(script.length()),
                 recovery == null
                         ? target.recovery()
                         : OptionValues.duration("--recovery", recovery));
+    }
+
+    private Set<Workload> harmless(Set<Workload> wanted, Consumer<String> notice) {
+        var named = workloads.stream().filter(Workload::isDestructive).findFirst();
+        if (named.isPresent()) {
+            throw OptionValues.invalid(
+                    "--workload %s can damage a cluster: add --allow-destructive if nobody needs its data"
+                            .formatted(named.get()));
+        }
+        var skipped = wanted.stream().filter(Workload::isDestructive).toList();
+        if (!skipped.isEmpty()) {
+            notice.accept(
+                    "Skipping the workloads %s, which need --allow-destructive."
+                            .formatted(skipped));
+        }
+        var rest = EnumSet.copyOf(wanted);
+        skipped.forEach(rest::remove);
+        return rest;
     }
 }

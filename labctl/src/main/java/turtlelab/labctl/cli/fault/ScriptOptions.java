@@ -27,11 +27,16 @@ final class ScriptOptions {
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description = "Seed of the script `random` (default: a new one).")
+            description =
+                    "Seed of the script `random`, and of a check's requests (default: a new one).")
     private long seed = new SplittableRandom().nextInt(1_000_000);
 
     @Option(names = "--force", description = "Allow faults that cause quorum loss.")
     private boolean force;
+
+    long seed() {
+        return seed;
+    }
 
     boolean force() {
         return force;

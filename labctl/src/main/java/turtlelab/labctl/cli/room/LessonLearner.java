@@ -3,12 +3,12 @@ package turtlelab.labctl.cli.room;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.room.learner.RoomLearner;
 import turtlelab.classroom.room.message.SeatMessage;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.LabctlVersion;
 import turtlelab.labctl.lesson.ProgressStore;
 
 /** An adapter that exposes this lab's lesson progress to a room. */
@@ -25,9 +25,7 @@ final class LessonLearner implements RoomLearner {
 
     @Override
     public SeatMessage.At progress() {
-        var version =
-                Objects.requireNonNullElse(
-                        getClass().getPackage().getImplementationVersion(), "development");
+        var version = LabctlVersion.get();
         return store.progress()
                 .map(it -> progress(it, version))
                 .orElse(SeatMessage.At.nothing(version));

@@ -3,13 +3,19 @@ package turtlelab.labctl.cli.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import turtlelab.checker.history.HistoryLine;
+import turtlelab.checker.history.HistoryWriter;
+import turtlelab.checker.history.OpReply;
+import turtlelab.checker.history.OpRequest;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Json;
 import turtlelab.etcdctl.SingleEtcd;
@@ -69,6 +75,49 @@ class CheckCommandTest {
         assertThat(check.exitCode()).as(check.toString()).isZero();
         assertThat(folder.resolve("h.html")).content().contains("Verdict: kept");
         assertThat(labctl("check h.jsonl").out()).isEqualTo(check.out());
+    }
+
+    @Test
+    void anExternalClusterIsNotCompactedUnlessThatIsAllowed() {
+        var refused = check("--workload keys,compaction");
+        assertThat(refused.exitCode()).isEqualTo(2);
+        assertThat(refused.err()).contains("add --allow-destructive");
+
+        var all = check("--workload all --seed 7 --json --history all.jsonl");
+        assertThat(all.err())
+                .contains(
+                        "Skipping the workloads [compaction, defragmentation, old-txn]", "seed 7");
+        assertThat(Json.read(all.out()).at("/command").asText())
+                .contains("--workload all", "--seed 7");
+        assertThat(folder.resolve("all.jsonl"))
+                .content()
+                .contains("\"is\":\"watch\"")
+                .doesNotContain("COMPACT", "DEFRAGMENT");
+    }
+
+    @Test
+    void aHistoryWithRepeatedValuesIsRefusedAndNotCalledBroken() throws IOException {
+        try (var history = new HistoryWriter(folder.resolve("twice.jsonl"))) {
+            history.accept(
+                    new HistoryLine.Begin(
+                            1, "Foreign", List.of("a"), 0, true, "", 0, "", List.of()));
+            for (int i = 2; i <= 3; i++) {
+                history.accept(
+                        new HistoryLine.Operation(
+                                1,
+                                "a",
+                                i,
+                                i,
+                                OpRequest.put("k", "1", 0),
+                                OpReply.at(i, true, List.of())));
+            }
+            history.accept(new HistoryLine.End(4, ""));
+        }
+
+        var check = labctl("check twice.jsonl");
+
+        assertThat(check.exitCode()).isEqualTo(2);
+        assertThat(check.err()).contains("twice.jsonl:3: this history cannot be checked");
     }
 
     @Test

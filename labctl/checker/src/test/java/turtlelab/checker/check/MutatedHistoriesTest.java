@@ -1,0 +1,99 @@
+package turtlelab.checker.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import turtlelab.checker.fixture.EpisodeGenerator;
+import turtlelab.checker.fixture.HistoryEditor;
+import turtlelab.checker.history.HistoryLine;
+import turtlelab.checker.history.OpReply;
+import turtlelab.checker.result.AnomalyKind;
+import turtlelab.checker.result.Counterexample;
+import turtlelab.checker.result.Guarantee;
+import turtlelab.checker.result.Validity;
+
+/** Seeded tests that valid histories pass, and that each illegal change to one is detected. */
+class MutatedHistoriesTest {
+    private static final List<List<HistoryLine>> VALID =
+            IntStream.range(0, Integer.getInteger("mutation.seeds", 12))
+                    .mapToObj(EpisodeGenerator::generate)
+                    .toList();
+
+    static Stream<HistoryMutation> mutations() {
+        return Stream.of(
+                        KeyMutations.ofResponses(),
+                        KeyMutations.ofWrites(),
+                        KeyMutations.ofOrder(),
+                        KeyMutations.ofCompaction(),
+                        KeyMutations.ofTheCluster(),
+                        WatchMutations.ofMemberWatches(),
+                        WatchMutations.ofShortWatches(),
+                        LeaseMutations.ofExpiry(),
+                        LeaseMutations.ofRevocation(),
+                        LeaseMutations.ofLocks())
+                .flatMap(List::stream);
+    }
+
+    @Test
+    void aValidHistoryExercisesAndKeepsEveryGuarantee() {
+        for (int seed = 0; seed < VALID.size(); seed++) {
+            assertThat(new HistoryEditor(VALID.get(seed), seed).verdict().results())
+                    .as("seed %d", seed)
+                    .hasSize(Guarantee.values().length)
+                    .allMatch(it -> it.validity() == Validity.KEPT);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("mutations")
+    void anIllegalChangeIsDetected(HistoryMutation mutation) {
+        for (int seed = 0; seed < VALID.size(); seed++) {
+            var history = new HistoryEditor(VALID.get(seed), seed);
+            mutation.edit().accept(history);
+
+            var found =
+                    history.verdict().results().stream()
+                            .filter(it -> it.guarantee() == mutation.guarantee())
+                            .flatMap(it -> it.violations().stream());
+
+            assertThat(found.map(Counterexample::kind))
+                    .as("%s, seed %d", mutation, seed)
+                    .contains(mutation.kind());
+        }
+    }
+
+    @Test
+    void everyGuaranteeAndEveryKindOfViolationHasAMutation() {
+        var allowed = EnumSet.of(AnomalyKind.STALE_SERIALIZABLE_READ, AnomalyKind.FENCED_WRITE);
+        assertThat(mutations().map(HistoryMutation::guarantee)).contains(Guarantee.values());
+        assertThat(mutations().map(HistoryMutation::kind))
+                .containsAll(EnumSet.complementOf(allowed));
+    }
+
+    @Test
+    void aLostResponseIsNeverAViolation() {
+        for (int seed = 0; seed < VALID.size(); seed++) {
+            var history = new HistoryEditor(VALID.get(seed), seed);
+            for (int i = 0; i < 20; i++) {
+                // The first write after healing decides about recovery.
+                var operation =
+                        history.operation(
+                                it ->
+                                        it.reply().served()
+                                                && !it.request()
+                                                        .toString()
+                                                        .startsWith("put healed"));
+                history.reply(operation, OpReply.error(OpReply.Outcome.UNKNOWN, "timed out"));
+            }
+            assertThat(history.verdict().results())
+                    .as("seed %d", seed)
+                    .noneMatch(it -> it.validity() == Validity.BROKEN);
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package turtlelab.labctl.check;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/** A reader of the new lines in the log of a node of either engine. */
+final class NodeLogReader {
+
+    private static final Pattern PANIC =
+            Pattern.compile(
+                    "^panic: |^fatal error: |panic serving|\"level\":\"panic\"|^Exception in"
+                            + " thread|internal error");
+    private static final Pattern STOP =
+            Pattern.compile(
+                    "stopped gracefully|received terminated signal|received signal; shutting down"
+                            + "|member has been permanently removed|removed self from cluster");
+    private static final int EXCERPT_LINES = 5;
+
+    private final Supplier<List<String>> tail;
+    private Optional<String> lastRead;
+
+    /** Skips what the log has now. */
+    NodeLogReader(Supplier<List<String>> tail) {
+        this.tail = tail;
+        this.lastRead = tail.get().reversed().stream().findFirst();
+    }
+
+    /** The lines of a part of the log. */
+    record Part(List<String> lines) {
+
+        /** The first lines of a panic or an internal error. */
+        Optional<List<String>> panic() {
+            var from = lines.stream().dropWhile(PANIC.asPredicate().negate());
+            return Optional.of(from.limit(EXCERPT_LINES).toList()).filter(it -> !it.isEmpty());
+        }
+
+        /** Whether the node got SIGTERM, or was removed from the cluster. */
+        boolean showsOrderlyStop() {
+            return lines.stream().anyMatch(STOP.asPredicate());
+        }
+
+        List<String> end() {
+            return lines.subList(Math.max(0, lines.size() - EXCERPT_LINES), lines.size());
+        }
+    }
+
+    /** The lines since the previous call, as far as the tail reaches. */
+    Part next() {
+        var lines = tail.get();
+        int from = lastRead.map(lines::lastIndexOf).orElse(-1) + 1;
+        if (!lines.isEmpty()) {
+            lastRead = Optional.of(lines.getLast());
+        }
+        return new Part(lines.subList(from, lines.size()));
+    }
+}
