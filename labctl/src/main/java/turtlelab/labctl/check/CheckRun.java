@@ -46,6 +46,7 @@ public final class CheckRun {
         } else {
             loadAndCatchUp(() -> continueFor(options.length().orElseThrow()));
         }
+        var _ = Thread.interrupted(); // a late Ctrl-C must not cost the verdict
         recorder.end();
     }
 

@@ -14,8 +14,9 @@ final class NodeLogReader {
                             + " thread|internal error");
     private static final Pattern STOP =
             Pattern.compile(
-                    "stopped gracefully|received terminated signal|received signal; shutting down"
-                            + "|member has been permanently removed|removed self from cluster");
+                    "stopped gracefully|shutdown timed out|received terminated signal|received"
+                        + " signal; shutting down|member has been permanently removed|removed self"
+                        + " from cluster");
     private static final int EXCERPT_LINES = 5;
 
     private final Supplier<List<String>> tail;

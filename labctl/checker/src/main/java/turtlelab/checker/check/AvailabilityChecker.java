@@ -15,7 +15,7 @@ import turtlelab.checker.result.RunTimeline;
 
 /**
  * A checker that each member serves reads and writes while no fault is active. A violation is a
- * series of requests of one kind that all fail, and that lasts longer than the tolerance.
+ * dense series of requests of one kind that all fail, and that lasts longer than the tolerance.
  */
 final class AvailabilityChecker {
 
@@ -38,6 +38,7 @@ final class AvailabilityChecker {
         final long from;
         final int firstLine;
         long to;
+        long lastEnd;
         int lastLine;
         int failures;
         boolean isReported;
@@ -69,17 +70,22 @@ final class AvailabilityChecker {
                 collector.countCase();
             }
         } else if (period.isPresent()) {
-            addFailure(service, period.getAsLong(), operation.at(), line);
+            addFailure(service, period.getAsLong(), operation, line);
         }
     }
 
-    private void addFailure(Service service, long period, long at, int line) {
+    private void addFailure(
+            Service service, long period, HistoryLine.Operation operation, int line) {
+        long at = operation.at();
         var outage = current.get(service);
-        if (outage == null || outage.period != period) {
+        if (outage == null
+                || outage.period != period
+                || at - outage.lastEnd > periods.tolerance() / 2) {
             outage = new Outage(service, period, at, line);
             current.put(service, outage);
         }
         outage.to = Math.max(outage.to, at);
+        outage.lastEnd = Math.max(outage.lastEnd, operation.until());
         outage.lastLine = line;
         if (++outage.failures >= MIN_FAILURES
                 && !outage.isReported
@@ -94,7 +100,7 @@ final class AvailabilityChecker {
             if (serving.contains(it.service.member())) {
                 collector.violation(
                         AnomalyKind.UNAVAILABLE,
-                        "%s served none of %d %s in %s without a fault; the limit is %s (--recovery)."
+                        "%s served none of %d %s in %s without a fault; the limit is %s."
                                 .formatted(
                                         it.service.member(),
                                         it.failures,

@@ -63,16 +63,15 @@ final class CompactionChecker {
     CheckResult result() {
         var compacted = new HighWaterMark(atLeast);
         for (var later : atMost) {
-            compacted
-                    .above(later.revision(), later.from())
-                    .ifPresent(
-                            it ->
-                                    collector.violation(
-                                            AnomalyKind.INCONSISTENT_COMPACTION,
-                                            "Revision %d was reported as compacted, but was available afterwards."
-                                                    .formatted(it.revision() - 1),
-                                            it.line(),
-                                            later.line()));
+            var earlier = compacted.above(later.revision(), later.from()).orElse(null);
+            if (earlier != null) {
+                collector.violation(
+                        AnomalyKind.INCONSISTENT_COMPACTION,
+                        "Revision %d was reported as compacted, but was available afterwards."
+                                .formatted(earlier.revision() - 1),
+                        earlier.line(),
+                        later.line());
+            }
         }
         return collector.result("compactions and rejections");
     }

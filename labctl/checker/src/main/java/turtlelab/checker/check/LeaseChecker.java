@@ -119,17 +119,15 @@ final class LeaseChecker {
             return;
         }
         revocation.countCase();
-        lease.alive.stream()
-                .filter(it -> it.at() > end.at())
-                .findFirst()
-                .ifPresent(
-                        it ->
-                                revocation.violation(
-                                        AnomalyKind.LEASE_USED_AFTER_END,
-                                        "Lease %x had ended at %s, but a later request with it succeeded."
-                                                .formatted(lease.id, RunTimeline.seconds(end.at())),
-                                        end.line(),
-                                        it.line()));
+        var use = lease.alive.stream().filter(it -> it.at() > end.at()).findFirst();
+        if (use.isPresent()) {
+            revocation.violation(
+                    AnomalyKind.LEASE_USED_AFTER_END,
+                    "Lease %x had ended at %s, but a later request with it succeeded."
+                            .formatted(lease.id, RunTimeline.seconds(end.at())),
+                    end.line(),
+                    use.get().line());
+        }
     }
 
     private void checkKeysDeleted(LeaseLifetime lease) {

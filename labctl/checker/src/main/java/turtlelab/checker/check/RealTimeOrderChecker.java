@@ -71,31 +71,36 @@ final class RealTimeOrderChecker {
     /** Stale serializable reads are reported as allowed anomalies, not as violations. */
     CheckResult result(Consumer<Counterexample> onAllowed) {
         var known = new HighWaterMark(spans);
-        for (var span : spans) {
-            collector.countCase();
-            known.above(span.found(), span.from())
-                    .ifPresentOrElse(
-                            it ->
-                                    collector.violation(
-                                            AnomalyKind.STALE_REVISION,
-                                            describe(it, span),
-                                            it.line(),
-                                            span.line()),
-                            () -> checkAgainstEvents(span));
-        }
-        for (var span : rejections) {
-            known.above(span.revision(), span.from())
-                    .ifPresent(
-                            it ->
-                                    collector.violation(
-                                            AnomalyKind.STALE_REVISION,
-                                            "Revision %d was rejected as future after revision %d was returned."
-                                                    .formatted(span.revision() + 1, it.revision()),
-                                            it.line(),
-                                            span.line()));
-        }
+        spans.forEach(it -> check(it, known));
+        rejections.forEach(it -> checkRejection(it, known));
         stalest(known).ifPresent(onAllowed);
         return collector.result("operations");
+    }
+
+    private void check(RevisionSpan span, HighWaterMark known) {
+        collector.countCase();
+        var earlier = known.above(span.found(), span.from()).orElse(null);
+        if (earlier == null) {
+            checkAgainstEvents(span);
+        } else {
+            collector.violation(
+                    AnomalyKind.STALE_REVISION,
+                    describe(earlier, span),
+                    earlier.line(),
+                    span.line());
+        }
+    }
+
+    private void checkRejection(RevisionSpan span, HighWaterMark known) {
+        var earlier = known.above(span.revision(), span.from()).orElse(null);
+        if (earlier != null) {
+            collector.violation(
+                    AnomalyKind.STALE_REVISION,
+                    "Revision %d was rejected as future after revision %d was returned."
+                            .formatted(span.revision() + 1, earlier.revision()),
+                    earlier.line(),
+                    span.line());
+        }
     }
 
     private void checkAgainstEvents(RevisionSpan span) {
@@ -112,7 +117,7 @@ final class RealTimeOrderChecker {
         } else {
             collector.violation(
                     AnomalyKind.STALE_REVISION,
-                    "A watch delivered revision %d. A request that began after that got revision %d."
+                    "A watch delivered revision %d. A later request got revision %d."
                             .formatted(event.revision(), span.revision()),
                     event.line,
                     span.line());

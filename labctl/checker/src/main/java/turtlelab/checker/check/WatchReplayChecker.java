@@ -68,16 +68,15 @@ final class WatchReplayChecker {
                         line);
                 return;
             }
-            due(revision)
-                    .findFirst()
-                    .ifPresent(
-                            it ->
-                                    progress.violation(
-                                            AnomalyKind.EARLY_PROGRESS,
-                                            "A watch was notified of progress to revision %d before it learned that %s."
-                                                    .formatted(revision, it.change),
-                                            it.line,
-                                            line));
+            var pending = due(revision).findFirst().orElse(null);
+            if (pending != null) {
+                progress.violation(
+                        AnomalyKind.EARLY_PROGRESS,
+                        "A watch was notified of progress to revision %d before it learned that %s."
+                                .formatted(revision, pending.change),
+                        pending.line,
+                        line);
+            }
         }
 
         /** Returns whether the following responses can still be checked. */

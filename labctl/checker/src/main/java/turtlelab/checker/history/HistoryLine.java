@@ -105,7 +105,8 @@ public sealed interface HistoryLine {
             implements HistoryLine {
 
         public boolean covers(String other) {
-            return key.isEmpty() || key.endsWith("/") ? other.startsWith(key) : other.equals(key);
+            boolean isPrefix = key.isEmpty() || key.endsWith("/");
+            return isPrefix ? other.startsWith(key) : other.equals(key);
         }
 
         @Override

@@ -5,7 +5,6 @@ import java.util.List;
 import turtlelab.checker.history.OpReply;
 import turtlelab.checker.history.OpRequest;
 import turtlelab.checker.history.OpRequest.Guard;
-import turtlelab.checker.history.OpRequest.Type;
 import turtlelab.checker.history.OpRequest.Write;
 
 /** A generator of one client's lease and lock requests. */
@@ -22,7 +21,7 @@ record LeaseGenerator(RecordingClient client) {
         boolean alive = grant(lease, TTL) && put(key(lease), lease);
         for (int left = 1 + client.pick(3); alive && left > 0; left--) {
             client.pause(KEEPALIVE_INTERVAL);
-            alive = send(Type.KEEPALIVE, lease).ttl() > 0;
+            alive = send(OpRequest.Type.KEEPALIVE, lease).ttl() > 0;
         }
     }
 
@@ -32,8 +31,8 @@ record LeaseGenerator(RecordingClient client) {
         var second = key(lease) + "b";
         if (grant(lease, SHORT_TTL) && put(key(lease), lease) && put(second, lease)) {
             boolean detached = client.pick(3) == 0 && put(second, 0);
-            if (client.pick(4) > 0 && send(Type.REVOKE, lease).succeeded()) {
-                send(Type.KEEPALIVE, lease);
+            if (client.pick(4) > 0 && send(OpRequest.Type.REVOKE, lease).succeeded()) {
+                send(OpRequest.Type.KEEPALIVE, lease);
                 put(key(lease), lease);
                 client.send(OpRequest.get(second));
             }
@@ -70,7 +69,7 @@ record LeaseGenerator(RecordingClient client) {
                                 new Write("fenced", client.newValue())));
             }
         }
-        send(Type.REVOKE, lease);
+        send(OpRequest.Type.REVOKE, lease);
         client.pause(ROUND_INTERVAL);
     }
 
@@ -97,7 +96,7 @@ record LeaseGenerator(RecordingClient client) {
         return client.send(OpRequest.put(key, client.newValue(), lease)).succeeded();
     }
 
-    private OpReply send(Type type, long lease) throws InterruptedException {
+    private OpReply send(OpRequest.Type type, long lease) throws InterruptedException {
         return client.send(OpRequest.withLease(type, lease));
     }
 }

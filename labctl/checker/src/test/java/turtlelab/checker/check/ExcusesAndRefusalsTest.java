@@ -36,6 +36,14 @@ class ExcusesAndRefusalsTest {
     }
 
     @Test
+    void failuresFarApartAreNoOutage() {
+        for (int i = 0; i < 10; i++) {
+            history.operation(OpRequest.get("k"), TIMEOUT).after(20_000);
+        }
+        assertThat(history.violated()).isEmpty();
+    }
+
+    @Test
     void aMemberIsExcusedOnlyWhileANodeIsStopped() {
         history.then(at -> new HistoryLine.ProcessState("b", at, false));
         readsFailForAMinute();

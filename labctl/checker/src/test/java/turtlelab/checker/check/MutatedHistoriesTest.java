@@ -2,6 +2,7 @@ package turtlelab.checker.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.reflect.Method;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -25,19 +26,10 @@ class MutatedHistoriesTest {
                     .mapToObj(EpisodeGenerator::generate)
                     .toList();
 
-    static Stream<HistoryMutation> mutations() {
-        return Stream.of(
-                        KeyMutations.ofResponses(),
-                        KeyMutations.ofWrites(),
-                        KeyMutations.ofOrder(),
-                        KeyMutations.ofCompaction(),
-                        KeyMutations.ofTheCluster(),
-                        WatchMutations.ofMemberWatches(),
-                        WatchMutations.ofShortWatches(),
-                        LeaseMutations.ofExpiry(),
-                        LeaseMutations.ofRevocation(),
-                        LeaseMutations.ofLocks())
-                .flatMap(List::stream);
+    static Stream<Method> mutations() {
+        return Stream.of(KeyMutations.class, WatchMutations.class, LeaseMutations.class)
+                .flatMap(it -> Stream.of(it.getDeclaredMethods()))
+                .filter(it -> it.isAnnotationPresent(Violates.class));
     }
 
     @Test
@@ -52,28 +44,29 @@ class MutatedHistoriesTest {
 
     @ParameterizedTest
     @MethodSource("mutations")
-    void anIllegalChangeIsDetected(HistoryMutation mutation) {
+    void anIllegalChangeIsDetected(Method mutation) throws ReflectiveOperationException {
+        var expected = mutation.getAnnotation(Violates.class);
         for (int seed = 0; seed < VALID.size(); seed++) {
             var history = new HistoryEditor(VALID.get(seed), seed);
-            mutation.edit().accept(history);
+            mutation.invoke(null, history);
 
             var found =
                     history.verdict().results().stream()
-                            .filter(it -> it.guarantee() == mutation.guarantee())
+                            .filter(it -> it.guarantee() == expected.guarantee())
                             .flatMap(it -> it.violations().stream());
 
             assertThat(found.map(Counterexample::kind))
-                    .as("%s, seed %d", mutation, seed)
-                    .contains(mutation.kind());
+                    .as("%s, seed %d", mutation.getName(), seed)
+                    .contains(expected.kind());
         }
     }
 
     @Test
     void everyGuaranteeAndEveryKindOfViolationHasAMutation() {
         var allowed = EnumSet.of(AnomalyKind.STALE_SERIALIZABLE_READ, AnomalyKind.FENCED_WRITE);
-        assertThat(mutations().map(HistoryMutation::guarantee)).contains(Guarantee.values());
-        assertThat(mutations().map(HistoryMutation::kind))
-                .containsAll(EnumSet.complementOf(allowed));
+        var covered = mutations().map(it -> it.getAnnotation(Violates.class)).toList();
+        assertThat(covered.stream().map(Violates::guarantee)).contains(Guarantee.values());
+        assertThat(covered.stream().map(Violates::kind)).containsAll(EnumSet.complementOf(allowed));
     }
 
     @Test

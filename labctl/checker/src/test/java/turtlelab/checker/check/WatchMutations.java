@@ -2,7 +2,6 @@ package turtlelab.checker.check;
 
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Consumer;
 import turtlelab.checker.fixture.HistoryEditor;
 import turtlelab.checker.history.HistoryLine;
 import turtlelab.checker.history.HistoryLine.Events;
@@ -16,101 +15,79 @@ import turtlelab.checker.result.Guarantee;
 final class WatchMutations {
     private WatchMutations() {}
 
-    static List<HistoryMutation> ofMemberWatches() {
-        return List.of(
-                new HistoryMutation(
-                        "a member's watch drops a response",
-                        Guarantee.WATCHES,
-                        AnomalyKind.MISSED_EVENT,
-                        h -> h.lines.remove(events(h))),
-                new HistoryMutation(
-                        "a member's watch repeats a response",
-                        Guarantee.WATCHES,
-                        AnomalyKind.EVENT_OUT_OF_ORDER,
-                        h -> {
-                            var events = events(h);
-                            h.lines.add(h.lines.indexOf(events), events);
-                        }),
-                new HistoryMutation(
-                        "a member applies another write",
-                        Guarantee.WATCHES,
-                        AnomalyKind.DIVERGING_MEMBERS,
-                        h -> {
-                            var it = events(h);
-                            var other =
-                                    new ObservedChange(
-                                            it.changes().getFirst().revision(), "other", "x", 1, 0);
-                            h.replace(it, new Events(it.member(), it.at(), List.of(other)));
-                        }),
-                new HistoryMutation(
-                        "a member's watch is canceled for nothing",
-                        Guarantee.WATCHES,
-                        AnomalyKind.WRONG_CANCELLATION,
-                        h -> {
-                            var it = events(h);
-                            long revision = it.changes().getFirst().revision();
-                            h.lines.add(
-                                    new HistoryLine.Skipped(
-                                            it.member(), it.at(), revision, revision));
-                        }));
+    @Violates(guarantee = Guarantee.WATCHES, kind = AnomalyKind.MISSED_EVENT)
+    static void aMembersWatchDropsAResponse(HistoryEditor history) {
+        history.lines.remove(events(history));
     }
 
-    static List<HistoryMutation> ofShortWatches() {
-        return List.of(
-                ofReplies(
-                        "the delete at a compaction is lost",
-                        AnomalyKind.MISSED_EVENT_AT_COMPACTION,
-                        it -> it.removeFirst()),
-                ofReplies("a later event is lost", AnomalyKind.MISSED_EVENT, it -> it.remove(1)),
-                ofReplies(
-                        "an event is repeated",
-                        AnomalyKind.EVENT_OUT_OF_ORDER,
-                        it -> it.add(2, it.get(1))),
-                ofReplies(
-                        "an event precedes the start",
-                        AnomalyKind.EVENT_BEFORE_START,
-                        it -> it.addFirst(madeUp(it.getFirst(), -1))),
-                ofReplies(
-                        "an event is made up",
-                        AnomalyKind.WRONG_EVENT,
-                        it -> it.set(1, madeUp(it.get(1), 0))),
-                ofReplies(
-                        "a watch from the compacted revision is canceled",
-                        AnomalyKind.WRONG_CANCELLATION,
-                        it ->
-                                it.addFirst(
-                                        new WatchReply(
-                                                it.getFirst().at(),
-                                                List.of(),
-                                                0,
-                                                revision(it.getFirst())))),
-                new HistoryMutation(
-                        "progress overtakes an event",
-                        Guarantee.PROGRESS,
-                        AnomalyKind.EARLY_PROGRESS,
-                        h ->
-                                h.replies(
-                                        watch(h),
-                                        it -> Collections.swap(it, it.size() - 1, it.size() - 2))),
-                new HistoryMutation(
-                        "progress goes back",
-                        Guarantee.PROGRESS,
-                        AnomalyKind.STALE_PROGRESS,
-                        h ->
-                                h.replies(
-                                        watch(h),
-                                        it ->
-                                                it.add(
-                                                        new WatchReply(
-                                                                it.getLast().at(),
-                                                                List.of(),
-                                                                revision(it.get(1)),
-                                                                0)))));
+    @Violates(guarantee = Guarantee.WATCHES, kind = AnomalyKind.EVENT_OUT_OF_ORDER)
+    static void aMembersWatchRepeatsAResponse(HistoryEditor history) {
+        var events = events(history);
+        history.lines.add(history.lines.indexOf(events), events);
     }
 
-    private static HistoryMutation ofReplies(
-            String name, AnomalyKind kind, Consumer<List<WatchReply>> edit) {
-        return new HistoryMutation(name, Guarantee.REPLAY, kind, h -> h.replies(watch(h), edit));
+    @Violates(guarantee = Guarantee.WATCHES, kind = AnomalyKind.DIVERGING_MEMBERS)
+    static void aMemberAppliesAnotherWrite(HistoryEditor history) {
+        var it = events(history);
+        var other = new ObservedChange(it.changes().getFirst().revision(), "other", "x", 1, 0);
+        history.replace(it, new Events(it.member(), it.at(), List.of(other)));
+    }
+
+    @Violates(guarantee = Guarantee.WATCHES, kind = AnomalyKind.WRONG_CANCELLATION)
+    static void aMembersWatchIsCanceledForNothing(HistoryEditor history) {
+        var it = events(history);
+        long revision = it.changes().getFirst().revision();
+        history.lines.add(new HistoryLine.Skipped(it.member(), it.at(), revision, revision));
+    }
+
+    @Violates(guarantee = Guarantee.REPLAY, kind = AnomalyKind.MISSED_EVENT_AT_COMPACTION)
+    static void theDeleteAtACompactionIsLost(HistoryEditor history) {
+        history.replies(watch(history), it -> it.removeFirst());
+    }
+
+    @Violates(guarantee = Guarantee.REPLAY, kind = AnomalyKind.MISSED_EVENT)
+    static void aLaterEventIsLost(HistoryEditor history) {
+        history.replies(watch(history), it -> it.remove(1));
+    }
+
+    @Violates(guarantee = Guarantee.REPLAY, kind = AnomalyKind.EVENT_OUT_OF_ORDER)
+    static void anEventIsRepeated(HistoryEditor history) {
+        history.replies(watch(history), it -> it.add(2, it.get(1)));
+    }
+
+    @Violates(guarantee = Guarantee.REPLAY, kind = AnomalyKind.EVENT_BEFORE_START)
+    static void anEventPrecedesTheStart(HistoryEditor history) {
+        history.replies(watch(history), it -> it.addFirst(madeUp(it.getFirst(), -1)));
+    }
+
+    @Violates(guarantee = Guarantee.REPLAY, kind = AnomalyKind.WRONG_EVENT)
+    static void anEventIsMadeUp(HistoryEditor history) {
+        history.replies(watch(history), it -> it.set(1, madeUp(it.get(1), 0)));
+    }
+
+    @Violates(guarantee = Guarantee.REPLAY, kind = AnomalyKind.WRONG_CANCELLATION)
+    static void aWatchFromTheCompactedRevisionIsCanceled(HistoryEditor history) {
+        history.replies(
+                watch(history),
+                it ->
+                        it.addFirst(
+                                new WatchReply(
+                                        it.getFirst().at(),
+                                        List.of(),
+                                        0,
+                                        revision(it.getFirst()))));
+    }
+
+    @Violates(guarantee = Guarantee.PROGRESS, kind = AnomalyKind.EARLY_PROGRESS)
+    static void progressOvertakesAnEvent(HistoryEditor history) {
+        history.replies(watch(history), it -> Collections.swap(it, it.size() - 1, it.size() - 2));
+    }
+
+    @Violates(guarantee = Guarantee.PROGRESS, kind = AnomalyKind.STALE_PROGRESS)
+    static void progressGoesBack(HistoryEditor history) {
+        history.replies(
+                watch(history),
+                it -> it.add(new WatchReply(it.getLast().at(), List.of(), revision(it.get(1)), 0)));
     }
 
     private static WatchReply madeUp(WatchReply near, long offset) {

@@ -197,7 +197,7 @@ final class RecordOptions {
         var named = workloads.stream().filter(Workload::isDestructive).findFirst();
         if (named.isPresent()) {
             throw OptionValues.invalid(
-                    "--workload %s can damage a cluster: add --allow-destructive if nobody needs its data"
+                    "--workload %s can damage a cluster: add --allow-destructive to run it"
                             .formatted(named.get()));
         }
         var skipped = wanted.stream().filter(Workload::isDestructive).toList();
