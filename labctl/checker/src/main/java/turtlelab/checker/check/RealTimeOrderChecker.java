@@ -117,7 +117,8 @@ final class RealTimeOrderChecker {
         } else {
             collector.violation(
                     AnomalyKind.STALE_REVISION,
-                    "A watch delivered revision %d. A later request got revision %d."
+                    ("A watch delivered revision %d. A request that began after that got"
+                                    + " revision %d.")
                             .formatted(event.revision(), span.revision()),
                     event.line,
                     span.line());

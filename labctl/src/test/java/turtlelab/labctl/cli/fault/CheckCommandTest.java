@@ -80,7 +80,7 @@ class CheckCommandTest {
     @Test
     void anExternalClusterIsNotCompactedUnlessThatIsAllowed() {
         var refused = check("--workload keys,compaction");
-        assertThat(refused.exitCode()).isEqualTo(2);
+        assertThat(refused.exitCode()).isEqualTo(1);
         assertThat(refused.err()).contains("add --allow-destructive");
 
         var all = check("--workload all --seed 7 --json --history all.jsonl");
@@ -116,7 +116,7 @@ class CheckCommandTest {
 
         var check = labctl("check twice.jsonl");
 
-        assertThat(check.exitCode()).isEqualTo(2);
+        assertThat(check.exitCode()).isEqualTo(1);
         assertThat(check.err()).contains("twice.jsonl:3: this history cannot be checked");
     }
 
