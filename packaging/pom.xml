@@ -224,7 +224,7 @@
                 </entry>
               </entries>
               <requires>
-                <require><name>labctl</name><version>${rpm.version}</version><operator>eq</operator></require>
+                <require><name>labctl</name></require>
               </requires>
             </configuration>
           </execution>

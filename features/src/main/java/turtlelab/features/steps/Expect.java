@@ -1,6 +1,5 @@
 package turtlelab.features.steps;
 
-
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
