@@ -33,4 +33,18 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <!-- The defaults of older Maven releases support neither Java 17 nor JUnit 5. -->
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <version>3.14.1</version>
+      </plugin>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <version>3.5.4</version>
+      </plugin>
+    </plugins>
+  </build>
 </project>
