@@ -53,10 +53,13 @@ class InterruptedLabctlIT {
     private static final List<String> ENABLE_SIGINT =
             List.of("/usr/bin/env", "--default-signal=INT");
 
-    /** A daemon that ignores SIGTERM, so that stopping it blocks. */
-    private static final String IGNORES_SIGTERM = "#!/bin/sh\ntrap '' TERM\nexec sleep 300\n";
+    private static final String REPORTS_VERSION =
+            "#!/bin/sh\n[ \"$1\" != --version ] || exec echo 'etcd Version: 3.4.23'\n";
 
-    private static final String EXITS_ON_SIGTERM = "#!/bin/sh\nexec sleep 300\n";
+    /** A daemon that ignores SIGTERM, so that stopping it blocks. */
+    private static final String IGNORES_SIGTERM = "trap '' TERM\nexec sleep 300\n";
+
+    private static final String EXITS_ON_SIGTERM = "exec sleep 300\n";
 
     @TempDir Path folder;
     private Path state;
@@ -72,7 +75,7 @@ class InterruptedLabctlIT {
     }
 
     private void daemonIs(String script) throws IOException {
-        var daemon = Files.writeString(folder.resolve("bin/etcd"), script);
+        var daemon = Files.writeString(folder.resolve("bin/etcd"), REPORTS_VERSION + script);
         Files.setPosixFilePermissions(daemon, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
