@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.etcdctl.client.V2MemberInfo;
 import turtlelab.features.base.ScenarioTimeouts;
+import turtlelab.features.base.Waits;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.client.NodeResult;
 import turtlelab.labctl.lab.BootstrapConfig;
@@ -111,6 +112,10 @@ public final class MembershipEditor {
 
     /** Starts a node that is already a member, with the cluster's member list. */
     public void start(NodeSpec turtle) throws InterruptedException {
+        var url = live.urls(turtle).peer();
+        if (!Waits.until(ClusterRequests.TIMEOUT, () -> has(lab.members(), url))) { // lists may lag
+            throw new AssertionError(turtle.name() + " is not a member: add it first");
+        }
         var cluster =
                 lab.members().stream()
                         .map(member -> entry(member, turtle))

@@ -120,6 +120,9 @@ record EtcdctlCase(
         var table = line.matches("[|+].*") ? line.replaceAll("-+", "-") : line;
         return table.replaceAll("(?<=[|]) +| +(?=[|])", " ")
                 .replaceAll("127\\.9\\.1\\.[1-8]:\\d+", "HOST")
+                // turtled reports a later version, with more fields, than the recorded etcd.
+                .replace("3.5.30", "3.4.23")
+                .replaceAll(",\"storageVersion\":.*?\"downgradeInfo\":\\{}", "")
                 .replaceAll("(?<=:)\\d{13,20}\\b", "ID")
                 .replaceAll(" {0,3}\\b[0-9a-f]{13,16}\\b", " ID")
                 .replaceAll("^ ID", "ID")
