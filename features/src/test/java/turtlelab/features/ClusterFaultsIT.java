@@ -137,8 +137,8 @@ class ClusterFaultsIT {
         var kinds =
                 Stream.of(FaultKind.values())
                         .filter(it -> it.usage().contains("NODES"))
-                        .filter(it -> it != FaultKind.REMOVE_MEMBER) // a degraded cluster may
-                        // refuse it
+                        // A degraded cluster may refuse to remove a member.
+                        .filter(it -> it != FaultKind.REMOVE_MEMBER)
                         .toList();
         var kind = kinds.get(random.nextInt(kinds.size()));
         var length = kind != FaultKind.RESTART && random.nextBoolean() ? " --for 300ms" : "";
