@@ -44,6 +44,7 @@
     <archunit.version>1.4.1</archunit.version>
     <assertj.version>3.27.6</assertj.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <cucumber.version>7.31.0</cucumber.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <errorprone.version>2.50.0</errorprone.version>
@@ -230,6 +231,16 @@
         <groupId>dnsjava</groupId>
         <artifactId>dnsjava</artifactId>
         <version>${dnsjava.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.commonmark</groupId>
+        <artifactId>commonmark</artifactId>
+        <version>${commonmark.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.commonmark</groupId>
+        <artifactId>commonmark-ext-gfm-tables</artifactId>
+        <version>${commonmark.version}</version>
       </dependency>
       <dependency>
         <groupId>org.yaml</groupId>

@@ -111,15 +111,13 @@ Feature: A live picture of the real cluster
 
   Rule: What users write stays text, and the page stays at home
 
-    Scenario: Keys and lessons have markup in them
+    Scenario: Keys have markup in them
       Given a lab of 5 turtles is shown in a browser
       When she puts "<img src=x onerror=alert(1)>" = "</script><b>" at the leader
       And she puts a key with the sign that turns text around
       Then the latest keys show "<img src=x onerror=alert(1)> </script><b>"
       And the latest keys show "a\u202eb"
       And no text has become an element
-      And a lesson's text "**a** `<i>` <b>" would be shown as "<p><strong>a</strong> <code>&lt;i&gt;</code> &lt;b&gt;</p>"
-      And a lesson's text "* [a](javascript:b)" would be shown as "<ul><li>[a](javascript:b)</li></ul>"
       And the page is pictured as "markup"
       And the token has left the address bar
       And all files of the page together have less than 300 kB

@@ -41,17 +41,6 @@ public final class PageSteps {
         assertThat(page().count("body img, body script, main b")).isZero();
     }
 
-    @Then("a lesson's text {string} would be shown as {string}")
-    public void isRendered(String text, String html) {
-        var script =
-                """
-                const [text, done] = arguments;
-                import("/web/markdown.js").then(({ markdown }) =>
-                  done(markdown(text).map((block) => block.outerHTML).join("")));
-                """;
-        assertThat(page().driver().executeAsyncScript(script, text)).isEqualTo(html);
-    }
-
     @Then("the token has left the address bar")
     public void theTokenIsGone() {
         assertThat(page().driver().getCurrentUrl()).endsWith("/").doesNotContain("token");

@@ -57,22 +57,6 @@ public record LessonSession(
                                                 .filter(_ -> progress.met())));
     }
 
-    /** The whole state as an event for the page. */
-    public LabEvent.Lesson event(Optional<String> notice) {
-        return new LabEvent.Lesson(
-                lesson.name(),
-                lesson.title(),
-                lesson.goal(),
-                progress.step(),
-                progress.steps(),
-                text(),
-                prediction(),
-                unmet.stream().findFirst(),
-                hints(),
-                Optional.of(placeholders.expand(lesson.why())).filter(_ -> progress.isFinished()),
-                notice);
-    }
-
     LessonSession with(LessonProgress other) {
         return new LessonSession(lesson, other, placeholders, isRecorded, unmet);
     }

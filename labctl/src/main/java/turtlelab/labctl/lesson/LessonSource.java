@@ -2,12 +2,17 @@ package turtlelab.labctl.lesson;
 
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.LabEventSource;
+import turtlelab.classroom.lesson.MarkdownHtml;
 import turtlelab.classroom.lesson.format.InvalidLessonException;
 import turtlelab.common.base.Clock;
 import turtlelab.drivers.exec.LabException;
@@ -37,14 +42,51 @@ public final class LessonSource implements LabEventSource {
 
     private Optional<LabEvent> poll() throws InterruptedException {
         try {
-            return Optional.of(
-                    checker.check().map(it -> it.event(store.notice())).orElseGet(this::none));
+            return Optional.of(checker.check().map(this::event).orElseGet(this::none));
         } catch (InvalidLessonException | LabException | UncheckedIOException _) {
             return Optional.empty(); // a lesson or a lab is being replaced concurrently
         }
     }
 
+    private LabEvent.Lesson event(LessonSession session) {
+        var lesson = session.lesson();
+        var progress = session.progress();
+        var notice = store.notice();
+        var unmet = session.unmet().stream().findFirst();
+        var why =
+                Optional.of(session.placeholders().expand(lesson.why()))
+                        .filter(_ -> progress.isFinished());
+        var texts = new ArrayList<>(List.of(lesson.goal(), session.text()));
+        texts.addAll(session.hints());
+        Stream.of(unmet, why, notice).flatMap(Optional::stream).forEach(texts::add);
+        session.prediction()
+                .ifPresent(
+                        it -> {
+                            texts.add(it.ask());
+                            texts.addAll(it.answers());
+                            it.because().ifPresent(texts::add);
+                        });
+        return new LabEvent.Lesson(
+                lesson.name(),
+                lesson.title(),
+                lesson.goal(),
+                progress.step(),
+                progress.steps(),
+                session.text(),
+                session.prediction(),
+                unmet,
+                session.hints(),
+                why,
+                notice,
+                html(texts.stream()));
+    }
+
+    private static Optional<Map<String, String>> html(Stream<String> texts) {
+        return Optional.of(texts.distinct().collect(Collectors.toMap(it -> it, MarkdownHtml::of)));
+    }
+
     private LabEvent.Lesson none() {
+        var notice = store.notice();
         return new LabEvent.Lesson(
                 "",
                 "",
@@ -56,6 +98,7 @@ public final class LessonSource implements LabEventSource {
                 Optional.empty(),
                 List.of(),
                 Optional.empty(),
-                store.notice());
+                notice,
+                html(notice.stream()));
     }
 }

@@ -113,6 +113,7 @@ public sealed interface LabEvent {
      * @param hints the hints requested so far
      * @param why the lesson's takeaway, once it is finished
      * @param notice the teacher's message
+     * @param html the HTML of each Markdown text in this event, by that text
      */
     @JsonTypeName("lesson")
     record Lesson(
@@ -126,7 +127,8 @@ public sealed interface LabEvent {
             Optional<String> unmet,
             List<String> hints,
             Optional<String> why,
-            Optional<String> notice)
+            Optional<String> notice,
+            Optional<Map<String, String>> html)
             implements LabEvent {}
 
     /**

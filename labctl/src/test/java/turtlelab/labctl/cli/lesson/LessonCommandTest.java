@@ -169,7 +169,7 @@ class LessonCommandTest {
                         lab, Optional::empty, new ProgramLocator(Optional.empty(), List.of()));
         var state = lessonChecker.check().orElseThrow();
         assertThat(state.isRecorded()).isTrue();
-        assertThat(state.event(Optional.empty()).unmet()).isEmpty();
+        assertThat(state.unmet()).isEmpty();
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import turtlelab.classroom.lesson.LessonMarkdown;
 import turtlelab.classroom.lesson.check.LessonPlaceholders;
 
 /** A lesson's parsed {@code text.md}, with one section per step. */
@@ -26,6 +27,7 @@ final class LessonText {
     static LessonText read(String file, String text, List<String> steps, List<String> captures) {
         var parsed = new LessonText(file);
         var lines = text.lines().toList();
+        var headings = LessonMarkdown.headingLines(text);
         var section = Optional.<StringBuilder>empty();
         for (int i = 0; i < lines.size(); i++) {
             var line = lines.get(i);
@@ -33,7 +35,7 @@ final class LessonText {
             if (problem.isPresent()) {
                 throw new InvalidLessonException(file, i + 1, problem.get());
             }
-            if (line.startsWith("# ")) {
+            if (headings.contains(i) && line.startsWith("# ")) {
                 section = Optional.of(parsed.begin(line.substring(2).strip(), i + 1, steps));
             } else if (section.isPresent()) {
                 section.get().append(line).append('\n');

@@ -32,7 +32,7 @@
  *   because?: string}} Prediction
  * @typedef {{type: "lesson", name?: string, title: string, goal: string, step: number,
  *   steps: number, text?: string, prediction?: Prediction, unmet?: string, hints?: string[],
- *   why?: string, notice?: string}} Lesson
+ *   why?: string, notice?: string, html?: Record<string, string>}} Lesson
  *
  * @typedef {(Lab | Health | Role | Patience | Log | Message | Flow | Members | Faults | Key
  *   | Unlisted | Clock | Caption | Moment | Lesson) & {at: number}} Seen

@@ -1,10 +1,10 @@
 // @ts-check
 // The lesson panel: its text, its question, and what is not met yet.
 
-/** @import { Lesson, Prediction } from "../model/events.js" */
+/** @import { Lesson } from "../model/events.js" */
 /** @import { Playhead } from "../model/playhead.js" */
 /** @import { Scene } from "../scene.js" */
-import { inline, markdown } from "../../web/markdown.js";
+import { blocks, inline } from "./prose.js";
 import { byId, element, write } from "../../web/text.js";
 import { changes } from "../draw/primitives.js";
 import { button, deed, Proposal } from "./action-preview.js";
@@ -38,16 +38,17 @@ export class LessonPanel {
     if (!this.#changed(lesson)) return;
     document.body.classList.toggle("learning", Boolean(lesson?.name));
     byId("notice").hidden = !lesson?.notice;
-    byId("notice-text").replaceChildren(...markdown(lesson?.notice ?? ""));
+    byId("notice-text").replaceChildren(...blocks(lesson, lesson?.notice ?? ""));
     if (!lesson?.name) return;
     if (this.#stepChanged(lesson.name, lesson.step, lesson.text)) drawStep(lesson);
-    if (this.#questionChanged(JSON.stringify(lesson.prediction))) this.#ask(lesson.prediction);
+    if (this.#questionChanged(JSON.stringify(lesson.prediction))) this.#ask(lesson);
     if (this.#hintsChanged(lesson.why, ...(lesson.hints ?? []))) drawHints(lesson);
     drawVerdict(lesson);
   }
 
-  /** @param {Prediction | undefined} prediction */
-  #ask(prediction) {
+  /** @param {Lesson} lesson */
+  #ask(lesson) {
+    const { prediction } = lesson;
     const box = byId("prediction");
     const hadFocus = box.contains(document.activeElement);
     box.hidden = !prediction;
@@ -59,26 +60,27 @@ export class LessonPanel {
         "aria-disabled": String(right !== undefined),
         class: right === i + 1 ? "right" : "",
       });
-      made.append(element("span", {}, ...inline(answer)));
+      made.append(element("span", {}, ...inline(lesson, answer)));
       return made;
     });
-    box.replaceChildren(element("p", { id: "question" }, ...inline(ask)), ...offered);
+    box.replaceChildren(element("p", { id: "question" }, ...inline(lesson, ask)), ...offered);
     if (right !== undefined) {
       const verdict = chosen === right ? "Correct." : `Answer: ${answers[right - 1]}.`;
-      const lead = element("strong", {}, ...inline(verdict));
-      box.append(element("p", {}, lead, " ", ...inline(because ?? "")));
+      const lead = element("strong", {}, ...inline(lesson, verdict));
+      box.append(element("p", {}, lead, " ", ...inline(lesson, because ?? "")));
     }
     if (hadFocus) offered[(chosen ?? 1) - 1]?.focus();
   }
 }
 
 /** @param {Lesson} lesson */
-function drawStep({ title, goal, step, steps, text = "" }) {
+function drawStep(lesson) {
+  const { title, goal, step, steps, text = "" } = lesson;
   write(byId("lesson-title"), title);
   write(byId("step"), `Step ${step} of ${steps}`);
-  byId("goal").replaceChildren(...markdown(goal));
+  byId("goal").replaceChildren(...blocks(lesson, goal));
   byId("goal").hidden = step > 1;
-  byId("task").replaceChildren(...markdown(text));
+  byId("task").replaceChildren(...blocks(lesson, text));
   byId("steps").replaceChildren(
     ...Array.from({ length: steps }, (_, i) => element("i", { class: i < step ? "reached" : "" })),
   );
@@ -86,9 +88,10 @@ function drawStep({ title, goal, step, steps, text = "" }) {
 }
 
 /** @param {Lesson} lesson */
-function drawHints({ hints = [], why }) {
+function drawHints(lesson) {
+  const { hints = [], why } = lesson;
   const aside = (/** @type {string} */ title, /** @type {string} */ text) =>
-    element("div", { class: "aside" }, element("h2", {}, title), ...markdown(text));
+    element("div", { class: "aside" }, element("h2", {}, title), ...blocks(lesson, text));
   const all = hints.map((hint, i) => aside(`Hint ${i + 1}`, hint));
   if (why) all.push(aside("Why", why));
   byId("hints").replaceChildren(...all);
@@ -96,9 +99,10 @@ function drawHints({ hints = [], why }) {
 }
 
 /** @param {Lesson} lesson */
-function drawVerdict({ unmet, step, steps }) {
+function drawVerdict(lesson) {
+  const { unmet, step, steps } = lesson;
   const done = step === steps ? "✓ The lesson is done." : "✓ This step is done.";
-  const verdict = element("span", {}, ...inline(unmet ? `Not yet: ${unmet}` : done));
+  const verdict = element("span", {}, unmet ? "Not yet: " : done, ...inline(lesson, unmet));
   if (byId("unmet").textContent !== verdict.textContent) byId("unmet").replaceChildren(verdict);
   byId("unmet").classList.toggle("met", !unmet);
   byId("lesson-next").classList.toggle("main", !unmet);
