@@ -126,6 +126,9 @@ class SlowMotionIT {
 
         var append = stepUntilHeld("append", index);
         assertThat(entry(append.link().to(), "greeting")).isEmpty();
+        assertThat(append.fields())
+                .containsEntry("prevLogIndex", index - append.entries())
+                .containsKeys("prevLogTerm", "leaderCommit");
         time.deliverHeld(Optional.of(append.number()));
         await(() -> entry(append.link().to(), "greeting").isPresent());
         var accepted = stepUntilHeld("append-accepted", index);

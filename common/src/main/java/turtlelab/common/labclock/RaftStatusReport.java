@@ -1,5 +1,7 @@
 package turtlelab.common.labclock;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
 import java.util.Map;
 
@@ -9,6 +11,8 @@ import java.util.Map;
  * @param names of the members that have published one
  * @param roster a number that changes with the membership
  * @param failures the number of failed client calls
+ * @param peers empty unless the node leads
+ * @param syncing whether a term, vote or entry is not on disk yet
  */
 public record RaftStatusReport(
         RoleState standing,
@@ -16,10 +20,15 @@ public record RaftStatusReport(
         LogTail log,
         Map<String, String> names,
         int roster,
-        long failures) {
+        long failures,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<PeerIndexes> peers,
+        boolean syncing) {
 
     /** The request for everything but log entries. */
     public static final String REQUEST = "look";
+
+    /** The same request, which first lets the election timer expire. */
+    public static final String EXPIRE_TIMER = "timeout";
 
     /** The maximum number of entries in a report. */
     public static final int MAX_ENTRIES = 64;
@@ -32,6 +41,14 @@ public record RaftStatusReport(
         return REQUEST + " " + index + " " + term;
     }
 
+    /** A member's name, or its ID if it has published none. */
+    public String nameOf(String id) {
+        return names.getOrDefault(id, id);
+    }
+
+    /** A leader's nextIndex and matchIndex for one member. */
+    public record PeerIndexes(String id, long next, long match) {}
+
     /** A node's role, term, leader and vote. */
     public record RoleState(String self, RaftRole office, long term, String leader, String vote) {}
 
@@ -41,7 +58,18 @@ public record RaftStatusReport(
         ASKING,
         CANDIDATE,
         LEADER,
-        LEARNER
+        LEARNER;
+
+        /** The role's name in output and in lesson files. */
+        public String label() {
+            return switch (this) {
+                case FOLLOWER -> "follower";
+                case ASKING -> "pre-candidate";
+                case CANDIDATE -> "candidate";
+                case LEADER -> "leader";
+                case LEARNER -> "learner";
+            };
+        }
     }
 
     /**

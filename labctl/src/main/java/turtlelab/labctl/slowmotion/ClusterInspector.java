@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import turtlelab.common.base.Clock;
 import turtlelab.common.labclock.RaftStatusReport;
@@ -48,18 +49,39 @@ final class ClusterInspector implements Closeable {
 
     /** The reports by node name. A node that fails to respond is not queried again. */
     Map<String, RaftStatusReport> poll() {
+        return pollAll(RaftStatusReport.REQUEST);
+    }
+
+    /** The same with the last entries of each log. */
+    Map<String, RaftStatusReport> pollWithEntries() {
+        return pollAll(RaftStatusReport.request(0, 0));
+    }
+
+    /** Lets the election timer of a node expire; false if it does not respond. */
+    boolean expireTimer(String node) {
+        return ask(node, RaftStatusReport.EXPIRE_TIMER).isPresent();
+    }
+
+    private Map<String, RaftStatusReport> pollAll(String request) {
         var reports = new LinkedHashMap<String, RaftStatusReport>();
-        for (var entry : connections.entrySet()) {
-            if (!unresponsive.contains(entry.getKey())) {
-                try {
-                    entry.getValue().send(RaftStatusReport.REQUEST);
-                    reports.put(entry.getKey(), entry.getValue().receive(TIMEOUT));
-                } catch (IOException _) {
-                    unresponsive.add(entry.getKey());
-                }
-            }
+        for (var node : connections.keySet()) {
+            ask(node, request).ifPresent(it -> reports.put(node, it));
         }
         return reports;
+    }
+
+    private Optional<RaftStatusReport> ask(String node, String request) {
+        var connection = connections.get(node);
+        if (connection == null || unresponsive.contains(node)) {
+            return Optional.empty();
+        }
+        try {
+            connection.send(request);
+            return Optional.of(connection.receive(TIMEOUT));
+        } catch (IOException _) {
+            unresponsive.add(node);
+            return Optional.empty();
+        }
     }
 
     /**

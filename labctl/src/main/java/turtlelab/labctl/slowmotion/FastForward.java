@@ -133,7 +133,7 @@ final class FastForward {
                 .findFirst();
     }
 
-    private static boolean hasElectionTimer(RaftStatusReport statusReport) {
+    static boolean hasElectionTimer(RaftStatusReport statusReport) {
         var role = statusReport.standing().office();
         return role != RaftStatusReport.RaftRole.LEADER
                 && role != RaftStatusReport.RaftRole.LEARNER;

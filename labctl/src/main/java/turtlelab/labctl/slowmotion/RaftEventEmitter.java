@@ -1,6 +1,7 @@
 package turtlelab.labctl.slowmotion;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -28,6 +29,7 @@ final class RaftEventEmitter {
     private final NavigableMap<Long, LabEvent.Entry> tail = new TreeMap<>();
     private LabEvent.@Nullable Role role;
     private List<Long> indexes = List.of();
+    private List<LabEvent.PeerIndexes> peers = List.of();
     private boolean wantsLog;
 
     /** The log grows too fast to follow visually, so the node is polled less often. */
@@ -102,8 +104,27 @@ final class RaftEventEmitter {
                     new LabEvent.Patience(node, millis(timing.left()), millis(timing.length())));
         }
         if (wantsLog) {
-            emitLog(report.log(), fullLogs.tryAcquire(now));
+            boolean whole = fullLogs.tryAcquire(now);
+            emitLog(report.log(), whole);
+            emitProgress(report, whole);
         }
+    }
+
+    private void emitProgress(RaftStatusReport report, boolean evenIfUnchanged) {
+        var now =
+                report.peers().stream()
+                        .map(
+                                it ->
+                                        new LabEvent.PeerIndexes(
+                                                name(it.id(), report).orElseThrow(),
+                                                it.next(),
+                                                it.match()))
+                        .sorted(Comparator.comparing(LabEvent.PeerIndexes::name))
+                        .toList();
+        if (!now.isEmpty() && (evenIfUnchanged || !now.equals(peers))) {
+            listener.accept(new LabEvent.Progress(node, now));
+        }
+        peers = now;
     }
 
     private LabEvent.Role role(RaftStatusReport report) {

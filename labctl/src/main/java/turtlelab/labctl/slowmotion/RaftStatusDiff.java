@@ -51,7 +51,7 @@ final class RaftStatusDiff {
             case FOLLOWER, LEARNER ->
                     state.leader().isEmpty()
                             ? "knows no leader in term " + term
-                            : "follows " + name(state.leader(), report) + " in term " + term;
+                            : "follows " + report.nameOf(state.leader()) + " in term " + term;
         };
     }
 
@@ -60,11 +60,7 @@ final class RaftStatusDiff {
         var state = report.standing();
         return state.vote().isEmpty() || state.vote().equals(state.self())
                 ? ""
-                : "votes for " + name(state.vote(), report) + " in term " + state.term();
-    }
-
-    private static String name(String id, RaftStatusReport report) {
-        return report.names().getOrDefault(id, id);
+                : "votes for " + report.nameOf(state.vote()) + " in term " + state.term();
     }
 
     private static String log(RaftStatusReport report) {

@@ -80,6 +80,7 @@ record RelaySource(Supplier<LiveLab> lab) implements LabEventSource {
                 message.sent(),
                 Optional.of(message.arrives())
                         .filter(_ -> message.fate() == MessageEvent.Status.PASSED),
-                LabEvent.Delivery.valueOf(message.fate().name()));
+                LabEvent.Delivery.valueOf(message.fate().name()),
+                message.fields());
     }
 }

@@ -1,14 +1,16 @@
 package turtlelab.labctl.slowmotion;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
-import turtlelab.common.base.Deadline;
 import turtlelab.common.base.IoErrors;
 import turtlelab.common.labclock.ClockSpeed;
+import turtlelab.common.labclock.RaftStatusReport;
+import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.fault.daemon.RelayControlClient;
 import turtlelab.labctl.fault.relay.MessageEvent;
@@ -22,14 +24,25 @@ public record TimeController(LiveLab lab) {
 
     private static final int DELAYS_PER_TIMEOUT = 10;
     private static final Duration DEFAULT_ELECTION_TIMEOUT = Duration.ofSeconds(1);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
-    private static final Duration DELIVERY_TIMEOUT = Duration.ofSeconds(10);
-
-    /** Time for a node to sync what it received and for its response to reach the relay. */
-    private static final Duration SETTLE_TIME = Duration.ofMillis(100);
 
     private interface Call<T> {
         T on(RelayControlClient control) throws IOException, InterruptedException;
+    }
+
+    private interface Step {
+        List<String> on(ManualStepper stepper) throws IOException, InterruptedException;
+    }
+
+    /** The Raft state of the running nodes by name; empty in a lab without slow motion. */
+    public Map<String, RaftStatusReport> nodes() {
+        if (new SlowMotionMessages(lab).unsupportedReason().isPresent()) {
+            return Map.of();
+        }
+        try (var inspector = ClusterInspector.of(lab)) {
+            return inspector.pollWithEntries();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The messages that are held, the oldest first. */
@@ -90,69 +103,39 @@ public record TimeController(LiveLab lab) {
 
     /** Delivers this message, or else the oldest; returns when it has arrived. */
     public List<String> deliverHeld(Optional<Long> number) throws InterruptedException {
+        return deliver(MessageSelector.of(number), MessageSelector.Scope.OLDEST);
+    }
+
+    /** Delivers the selected messages, to each node the oldest first. */
+    public List<String> deliver(MessageSelector selector, MessageSelector.Scope scope)
+            throws InterruptedException {
         requireManual();
+        return step(it -> it.deliver(selector, scope));
+    }
+
+    /** Drops the selected messages. */
+    public List<String> drop(MessageSelector selector, MessageSelector.Scope scope)
+            throws InterruptedException {
+        requireManual();
+        return step(it -> it.drop(selector, scope));
+    }
+
+    /** Lets the election timers of these nodes expire now, at any speed. */
+    public List<String> expireTimers(List<NodeSpec> nodes) throws InterruptedException {
+        var obstacle = new SlowMotionMessages(lab).unsupportedReason();
+        if (obstacle.isPresent()) {
+            throw refusal(obstacle.get());
+        }
+        return step(it -> it.expireTimers(nodes.stream().map(NodeSpec::name).toList()));
+    }
+
+    private List<String> step(Step step) throws InterruptedException {
         return call(
                 control -> {
                     try (var inspector = ClusterInspector.of(lab)) {
-                        return deliver(control, find(control, number), inspector);
+                        return step.on(new ManualStepper(control, inspector, lab.time()));
                     }
                 });
-    }
-
-    private List<String> deliver(
-            RelayControlClient control, MessageEvent message, ClusterInspector inspector)
-            throws IOException, InterruptedException {
-        var before = inspector.poll();
-        if (!control.deliverHeld(message.number())) {
-            throw notHeld(message.number());
-        }
-        var deadline = Deadline.in(DELIVERY_TIMEOUT, lab.time());
-        while (isPending(control, message) && !deadline.isOver()) {
-            lab.time().pause(POLL_INTERVAL);
-        }
-        lab.time().pause(SETTLE_TIME);
-        var after = inspector.poll();
-        return Stream.of(
-                        List.of(
-                                "Message "
-                                        + SlowMotionMessages.describe(message)
-                                        + " was delivered"),
-                        RaftStatusDiff.ofRoles(before, after),
-                        RaftStatusDiff.ofLogs(before, after))
-                .flatMap(List::stream)
-                .map(it -> it + ".")
-                .toList();
-    }
-
-    private static boolean isPending(RelayControlClient control, MessageEvent message)
-            throws IOException {
-        return control.state().messages().stream().anyMatch(it -> it.number() == message.number());
-    }
-
-    /** Drops this message. */
-    public List<String> dropHeld(long number) throws InterruptedException {
-        requireManual();
-        return call(
-                control -> {
-                    var message = find(control, Optional.of(number));
-                    if (!control.dropHeld(number)) {
-                        throw notHeld(number);
-                    }
-                    return List.of(
-                            "Message " + SlowMotionMessages.describe(message) + " was dropped.");
-                });
-    }
-
-    private static MessageEvent find(RelayControlClient control, Optional<Long> number)
-            throws IOException {
-        return control.state().held().stream()
-                .filter(it -> number.isEmpty() || number.get() == it.number())
-                .findFirst()
-                .orElseThrow(
-                        () ->
-                                number.isPresent()
-                                        ? notHeld(number.get())
-                                        : refusal("no message is held: run `labctl time next`"));
     }
 
     private void requireManual() {
@@ -181,11 +164,7 @@ public record TimeController(LiveLab lab) {
         }
     }
 
-    private static LabException notHeld(long number) {
-        return refusal("no message %d is held: `labctl time` lists them".formatted(number));
-    }
-
-    private static LabException refusal(String sentence) {
+    static LabException refusal(String sentence) {
         return new LabException(LabException.Kind.REFUSED, sentence);
     }
 }

@@ -34,7 +34,11 @@ class RaftEventEmitterTest {
                         new RaftStatusReport.LogTail(last, last, last, lines),
                         Map.of(),
                         1,
-                        0);
+                        0,
+                        role == RaftStatusReport.RaftRole.LEADER
+                                ? List.of(new RaftStatusReport.PeerIndexes("b", last + 1, first))
+                                : List.of(),
+                        false);
         asked.add(teller.nextRequest(Duration.ofMillis(millis).toNanos()));
         teller.emit(statusReport, Duration.ofMillis(millis).toNanos(), false);
     }
@@ -99,5 +103,19 @@ class RaftEventEmitterTest {
         assertThat(emitted(LabEvent.Log.class).getLast().entries())
                 .extracting(LabEvent.Entry::index, LabEvent.Entry::term)
                 .containsExactly(tuple(5L, 2L), tuple(6L, 2L));
+    }
+
+    @Test
+    void progressIsEmittedWhenItChangesAndOnlyByALeader() {
+        report(0, RaftStatusReport.RaftRole.LEADER, 1, 1, 2);
+        report(100, RaftStatusReport.RaftRole.LEADER, 1, 1, 2);
+        report(200, RaftStatusReport.RaftRole.LEADER, 1, 2, 2);
+        report(1000, RaftStatusReport.RaftRole.FOLLOWER, 2, 2, 2);
+
+        assertThat(emitted(LabEvent.Progress.class))
+                .extracting(it -> it.peers().getFirst())
+                .containsExactly(
+                        new LabEvent.PeerIndexes("turtle2", 3, 1),
+                        new LabEvent.PeerIndexes("turtle2", 3, 2));
     }
 }

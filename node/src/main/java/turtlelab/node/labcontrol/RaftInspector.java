@@ -39,6 +39,10 @@ public record RaftInspector(RaftConsensus engine, Replica replica, LongSupplier 
      * @param followsLab whether the node uses the lab's clock
      */
     public String handle(String request, boolean followsLab) throws IOException {
+        if (request.equals(RaftStatusReport.EXPIRE_TIMER)) {
+            engine.expireElectionTimer();
+            return handle(RaftStatusReport.REQUEST, followsLab);
+        }
         if (request.equals(RaftStatusReport.REQUEST)) {
             return ControlConnection.encode(report(inspect(0), LogPosition.ORIGIN, followsLab));
         }
@@ -80,7 +84,14 @@ public record RaftInspector(RaftConsensus engine, Replica replica, LongSupplier 
                 log,
                 names(status),
                 status.membership().hashCode(),
-                failures.getAsLong());
+                failures.getAsLong(),
+                view.view().peers().stream()
+                        .map(
+                                it ->
+                                        new RaftStatusReport.PeerIndexes(
+                                                hex(it.id()), it.next(), it.match()))
+                        .toList(),
+                view.view().syncing());
     }
 
     /** Two logs that share an entry share all before it. */

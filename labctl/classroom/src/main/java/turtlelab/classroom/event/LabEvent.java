@@ -1,6 +1,9 @@
 package turtlelab.classroom.event;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +50,7 @@ public sealed interface LabEvent {
      *
      * @param kind such as {@code heartbeat}, {@code append}, {@code vote}, {@code vote-granted}
      * @param arrives the arrival time; empty if held or dropped
+     * @param fields the other arguments, such as {@code prevLogIndex}
      */
     @JsonTypeName("message")
     record Message(
@@ -59,8 +63,17 @@ public sealed interface LabEvent {
             int entries,
             long sent,
             Optional<Long> arrives,
-            Delivery fate)
+            Delivery fate,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+                    Map<String, Long> fields)
             implements LabEvent {}
+
+    /** A leader's view of the other members' logs; repeated each second while it leads. */
+    @JsonTypeName("progress")
+    record Progress(String name, List<PeerIndexes> peers) implements LabEvent {}
+
+    /** A leader's nextIndex and matchIndex for one member. */
+    record PeerIndexes(String name, long nextIndex, long matchIndex) {}
 
     /** A link's traffic since the last report, except messages reported individually. */
     @JsonTypeName("flow")

@@ -82,7 +82,7 @@ final class EventWindow {
     static boolean isSignificant(LabEvent event) {
         return switch (event) {
             case LabEvent.Log _, LabEvent.Patience _, LabEvent.Message _, LabEvent.Flow _ -> false;
-            case LabEvent.Key _, LabEvent.Unlisted _ -> false;
+            case LabEvent.Key _, LabEvent.Unlisted _, LabEvent.Progress _ -> false;
             default -> true;
         };
     }

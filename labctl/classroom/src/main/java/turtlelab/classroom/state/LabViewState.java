@@ -178,7 +178,10 @@ public final class LabViewState {
                     case LabEvent.Log it -> Optional.of(it.name());
                     case LabEvent.Lab _, LabEvent.Members _, LabEvent.Faults _ -> Optional.of("");
                     case LabEvent.Clock _, LabEvent.Caption _, LabEvent.Lesson _ -> Optional.of("");
-                    case LabEvent.Patience _, LabEvent.Message _, LabEvent.Flow _ ->
+                    case LabEvent.Patience _,
+                            LabEvent.Progress _,
+                            LabEvent.Message _,
+                            LabEvent.Flow _ ->
                             Optional.empty();
                     case LabEvent.Key _, LabEvent.Unlisted _, LabEvent.Moment _ -> Optional.empty();
                 };

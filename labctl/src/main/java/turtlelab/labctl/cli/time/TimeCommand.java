@@ -1,7 +1,8 @@
 package turtlelab.labctl.cli.time;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +21,8 @@ import turtlelab.labctl.slowmotion.TimeController;
         name = "time",
         header = "Slow down time on all nodes, or step it manually.",
         description = {
-            "Without an argument it shows the current speed and the held messages. It needs"
-                    + " turtled, on the driver local or netns.",
+            "Without an argument it shows the current speed, the Raft state and the held messages."
+                + " It needs turtled, on the driver local or netns.",
             "",
             "  normal            normal speed",
             "  0.1x              a tenth of it; messages are delayed",
@@ -30,20 +31,24 @@ import turtlelab.labctl.slowmotion.TimeController;
             "                    minutes after the last step",
             "  next              advance to the next event",
             "  deliver [NUMBER]  deliver a held message (default: the oldest)",
-            "  drop NUMBER       drop a held message"
+            "  drop [NUMBER]     drop a held message",
+            "  timeout NODE...   let election timers expire now"
         },
         footer = {
             "%nExamples:",
             "  labctl time 0.1x && labctl kill leader",
             "  labctl time manual && labctl time next && labctl time deliver",
+            "  labctl time timeout turtle2 turtle3",
+            "  labctl time deliver --from turtle2 --kind pre-vote --all",
             "  labctl time normal"
         })
 public final class TimeCommand implements Callable<Integer> {
 
-    private static final String ACTIONS = "normal, 0.1x, 0.01x, manual, next, deliver or drop";
-    private static final String LIST_HINT = "`labctl time` lists them";
+    private static final String ACTIONS =
+            "normal, 0.1x, 0.01x, manual, next, deliver, drop or timeout";
 
     @Mixin private final LabOptions options = new LabOptions();
+    @Mixin private final MessageOptions messages = new MessageOptions();
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
@@ -52,11 +57,10 @@ public final class TimeCommand implements Callable<Integer> {
     private @Nullable String action;
 
     @Parameters(
-            index = "1",
-            arity = "0..1",
-            paramLabel = "NUMBER",
-            description = "The number of a held message.")
-    private @Nullable String number;
+            index = "1..*",
+            paramLabel = "NUMBER|NODE",
+            description = "The number of a held message, or the nodes that time out.")
+    private List<String> arguments = new ArrayList<>();
 
     private interface Step {
         List<String> apply(TimeController control) throws InterruptedException;
@@ -68,7 +72,13 @@ public final class TimeCommand implements Callable<Integer> {
         var lab = options.existing();
         var control = new TimeController(lab);
         var happened = step.apply(control);
-        var printer = new TimePrinter(lab, lab.faultDaemon().pace(), happened, control.held());
+        var printer =
+                new TimePrinter(
+                        lab,
+                        lab.faultDaemon().pace(),
+                        happened,
+                        new RaftStatePrinter(control.nodes()),
+                        control.held());
         var out = options.session().streams().out();
         if (json) {
             out.println(printer.json());
@@ -79,25 +89,44 @@ public final class TimeCommand implements Callable<Integer> {
     }
 
     private Step step() {
+        var name = Objects.requireNonNullElse(action, "");
+        if (name.equals("deliver") || name.equals("go")) {
+            return control ->
+                    control.deliver(
+                            messages.selector(arguments, control.lab().lab()), messages.scope());
+        }
+        if (name.equals("drop") || name.equals("lose")) {
+            if (arguments.isEmpty() && !messages.isGiven()) {
+                throw OptionValues.invalid("drop which message? " + MessageOptions.LIST_HINT);
+            }
+            return control ->
+                    control.drop(
+                            messages.selector(arguments, control.lab().lab()), messages.scope());
+        }
+        if (messages.isGiven()) {
+            throw OptionValues.invalid("only `time deliver` and `time drop` select messages");
+        }
+        if (name.equals("timeout")) {
+            return timeout();
+        }
         if (action == null) {
             return _ -> List.of();
         }
-        if (action.equals("deliver") || action.equals("go")) {
-            var which = number();
-            return control -> control.deliverHeld(which);
-        }
-        if (action.equals("drop") || action.equals("lose")) {
-            long which =
-                    number().orElseThrow(
-                                    () -> OptionValues.invalid("drop which message? " + LIST_HINT));
-            return control -> control.dropHeld(which);
-        }
-        Step step = action.equals("next") ? TimeController::next : setting(action);
-        if (number != null) {
+        Step step = name.equals("next") ? TimeController::next : setting(name);
+        if (!arguments.isEmpty()) {
             throw OptionValues.invalid(
-                    "time %s takes no number: leave %s out".formatted(action, number));
+                    "time %s takes no number: leave %s out"
+                            .formatted(name, String.join(" ", arguments)));
         }
         return step;
+    }
+
+    private Step timeout() {
+        if (arguments.isEmpty()) {
+            throw OptionValues.invalid("name the node that times out: `labctl time timeout NODE`");
+        }
+        return control ->
+                control.expireTimers(arguments.stream().map(control.lab().lab()::node).toList());
     }
 
     private static Step setting(String action) {
@@ -113,13 +142,5 @@ public final class TimeCommand implements Callable<Integer> {
             control.set(clockSpeed);
             return List.of();
         };
-    }
-
-    private Optional<Long> number() {
-        if (number != null && !number.matches("[0-9]{1,18}")) {
-            throw OptionValues.invalid(
-                    "%s is not a message number: %s".formatted(number, LIST_HINT));
-        }
-        return Optional.ofNullable(number).map(Long::valueOf);
     }
 }

@@ -3,6 +3,7 @@ package turtlelab.labctl.cli.time;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import turtlelab.common.base.Json;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.labctl.fault.relay.MessageEvent;
@@ -16,7 +17,11 @@ import turtlelab.labctl.slowmotion.SlowMotionMessages;
  * @param happened descriptions of what a step did; empty if no step was taken
  */
 record TimePrinter(
-        LiveLab lab, ClockSpeed clockSpeed, List<String> happened, List<MessageEvent> held) {
+        LiveLab lab,
+        ClockSpeed clockSpeed,
+        List<String> happened,
+        RaftStatePrinter nodes,
+        List<MessageEvent> held) {
 
     private static final int MAX_ROWS = 20;
 
@@ -27,6 +32,9 @@ record TimePrinter(
             lines.add(texts.details(clockSpeed));
             texts.unsupportedReason().ifPresent(lines::add);
             lines.addAll(SlowMotionMessages.forClients(clockSpeed));
+        }
+        if (clockSpeed != ClockSpeed.FULL) {
+            lines.addAll(nodes.lines());
         }
         if (clockSpeed == ClockSpeed.HAND) {
             lines.addAll(
@@ -49,9 +57,28 @@ record TimePrinter(
                     orDash(message.index()),
                     orDash(message.entries()));
         }
-        var lines = new ArrayList<>(table.lines(width));
+        var lines = withFields(table.lines(width), width);
         if (held.size() > MAX_ROWS) {
             lines.add("and %d more, which --json lists".formatted(held.size() - MAX_ROWS));
+        }
+        return lines;
+    }
+
+    /** Puts each message's fields beside its row, or below it if the terminal is too narrow. */
+    private List<String> withFields(List<String> rows, int width) {
+        int column = rows.getFirst().length() + 2;
+        var lines = new ArrayList<>(rows.subList(0, 1));
+        for (int i = 1; i < rows.size(); i++) {
+            var row = rows.get(i);
+            var fields =
+                    held.get(i - 1).fields().entrySet().stream()
+                            .map(it -> it.getKey() + "=" + it.getValue())
+                            .collect(Collectors.joining(" "));
+            if (fields.isEmpty() || column + fields.length() <= width) {
+                lines.add((row + " ".repeat(Math.max(1, column - row.length())) + fields).strip());
+            } else {
+                lines.addAll(List.of(row, "      " + fields));
+            }
         }
         return lines;
     }
@@ -75,15 +102,19 @@ record TimePrinter(
         happened.forEach(json.putArray("happened")::add);
         var messages = json.putArray("held");
         for (var message : held) {
-            messages.addObject()
-                    .put("number", message.number())
-                    .put("from", message.link().from())
-                    .put("to", message.link().to())
-                    .put("kind", message.kind())
-                    .put("term", message.term())
-                    .put("index", message.index())
-                    .put("entries", message.entries());
+            var fields =
+                    messages.addObject()
+                            .put("number", message.number())
+                            .put("from", message.link().from())
+                            .put("to", message.link().to())
+                            .put("kind", message.kind())
+                            .put("term", message.term())
+                            .put("index", message.index())
+                            .put("entries", message.entries())
+                            .putObject("fields");
+            message.fields().forEach(fields::put);
         }
+        nodes.addTo(json.putArray("nodes"));
         return Json.pretty(json);
     }
 }

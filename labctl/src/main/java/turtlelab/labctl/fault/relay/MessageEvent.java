@@ -1,9 +1,14 @@
 package turtlelab.labctl.fault.relay;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import java.util.Map;
+
 /**
  * An event for a message at the relay; published again with the same number when its status
  * changes.
  *
+ * @param fields the other arguments, such as {@code prevLogIndex}
  * @param sent in wall-clock milliseconds
  * @param arrives likewise; 0 unless it was forwarded
  */
@@ -14,6 +19,7 @@ public record MessageEvent(
         long term,
         long index,
         int entries,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, Long> fields,
         Status fate,
         long sent,
         long arrives) {
@@ -32,14 +38,16 @@ public record MessageEvent(
 
     MessageEvent passed(long arrival) {
         return new MessageEvent(
-                number, link, kind, term, index, entries, Status.PASSED, sent, arrival);
+                number, link, kind, term, index, entries, fields, Status.PASSED, sent, arrival);
     }
 
     MessageEvent held() {
-        return new MessageEvent(number, link, kind, term, index, entries, Status.HELD, sent, 0);
+        return new MessageEvent(
+                number, link, kind, term, index, entries, fields, Status.HELD, sent, 0);
     }
 
     public MessageEvent lost() {
-        return new MessageEvent(number, link, kind, term, index, entries, Status.LOST, sent, 0);
+        return new MessageEvent(
+                number, link, kind, term, index, entries, fields, Status.LOST, sent, 0);
     }
 }

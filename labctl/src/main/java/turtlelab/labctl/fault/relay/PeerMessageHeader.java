@@ -1,13 +1,17 @@
 package turtlelab.labctl.fault.relay;
 
 import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 /**
  * The fields decoded from the first bytes of a turtled peer message.
  *
  * @param index the log index it refers to: the last entry sent, accepted, committed or in the log
+ * @param fields the other arguments in wire order, named as in the Raft paper where it has them
  */
-record PeerMessageHeader(String kind, long term, long index, int entries) {
+record PeerMessageHeader(
+        String kind, long term, long index, int entries, Map<String, Long> fields) {
 
     /** The number of leading bytes of a frame that contain all fields read here. */
     static final int LENGTH = 62;
@@ -22,32 +26,59 @@ record PeerMessageHeader(String kind, long term, long index, int entries) {
     private static final int APPENDED = BODY + 24;
 
     static PeerMessageHeader of(ByteBuffer frame) {
-        long term = frame.getLong(TERM);
         long first = frame.getLong(BODY);
+        long second = frame.getLong(BODY + Long.BYTES);
         var outcome = frame.get(BODY) == 0 ? "-refused" : "-granted";
-        int entries = frame.getInt(APPENDED);
         return switch (frame.get(TYPE)) {
-            case 0 -> new PeerMessageHeader("pre-vote", term, first, 0);
-            case 1 -> new PeerMessageHeader("pre-vote" + outcome, term, 0, 0);
-            case 2 -> new PeerMessageHeader("vote", term, first, 0);
-            case 3 -> new PeerMessageHeader("vote" + outcome, term, 0, 0);
-            case 4 -> new PeerMessageHeader("append", term, first + entries, entries);
-            case 5 -> new PeerMessageHeader("append-accepted", term, first, 0);
-            case 6 -> new PeerMessageHeader("append-refused", term, first, 0);
+            case 0 -> of(frame, "pre-vote", first, "lastLogIndex", "lastLogTerm");
+            case 1 -> of(frame, "pre-vote" + outcome, 0);
+            case 2 -> of(frame, "vote", first, "lastLogIndex", "lastLogTerm");
+            case 3 -> of(frame, "vote" + outcome, 0);
+            case 4 -> ofAppend(frame);
+            case 5 -> of(frame, "append-accepted", first, "matchIndex");
+            case 6 -> of(frame, "append-refused", first, "prevLogIndex", "hintIndex", "hintTerm");
             case 7 ->
+                    second == 0
+                            ? of(frame, "commit", first, "leaderCommit")
+                            : of(frame, HEARTBEAT, first, "leaderCommit", "round");
+            case 8 -> of(frame, HEARTBEAT_RESPONSE, 0, "round");
+            case 9, 10 -> of(frame, "forward", 0);
+            case 11 -> of(frame, "forward-refused", 0);
+            case 12 -> of(frame, "read", 0);
+            case 13 ->
                     new PeerMessageHeader(
-                            frame.getLong(BODY + 8) == 0 ? "commit" : HEARTBEAT, term, first, 0);
-            case 8 -> new PeerMessageHeader(HEARTBEAT_RESPONSE, term, 0, 0);
-            case 9, 10 -> new PeerMessageHeader("forward", term, 0, 0);
-            case 11 -> new PeerMessageHeader("forward-refused", term, 0, 0);
-            case 12 -> new PeerMessageHeader("read", term, 0, 0);
-            case 13 -> new PeerMessageHeader("read-answer", term, frame.getLong(BODY + 8), 0);
-            case 14 -> new PeerMessageHeader("take-over", term, 0, 0);
-            case 15, 16 -> new PeerMessageHeader("snapshot", term, 0, 0);
-            case 17 -> new PeerMessageHeader("snapshot-answer", term, 0, 0);
-            case 18 -> new PeerMessageHeader("removed", term, 0, 0);
-            default -> new PeerMessageHeader("unknown", term, 0, 0);
+                            "read-answer",
+                            frame.getLong(TERM),
+                            second,
+                            0,
+                            Map.of("readIndex", second));
+            case 14 -> of(frame, "take-over", 0);
+            case 15, 16 -> of(frame, "snapshot", 0);
+            case 17 -> of(frame, "snapshot-answer", 0);
+            case 18 -> of(frame, "removed", 0);
+            default -> of(frame, "unknown", 0);
         };
+    }
+
+    private static PeerMessageHeader of(
+            ByteBuffer frame, String kind, long index, String... names) {
+        return new PeerMessageHeader(kind, frame.getLong(TERM), index, 0, read(frame, names));
+    }
+
+    private static PeerMessageHeader ofAppend(ByteBuffer frame) {
+        int entries = frame.getInt(APPENDED);
+        var fields = read(frame, "prevLogIndex", "prevLogTerm", "leaderCommit");
+        return new PeerMessageHeader(
+                "append", frame.getLong(TERM), frame.getLong(BODY) + entries, entries, fields);
+    }
+
+    /** The numbers at the start of the body, under these names. */
+    private static Map<String, Long> read(ByteBuffer frame, String... names) {
+        var fields = new LinkedHashMap<String, Long>();
+        for (int i = 0; i < names.length; i++) {
+            fields.put(names[i], frame.getLong(BODY + i * Long.BYTES));
+        }
+        return fields;
     }
 
     /** Whether an idle cluster also sends this kind of message. */

@@ -114,6 +114,7 @@ public final class TrafficObserver {
                 header.term(),
                 header.index(),
                 header.entries(),
+                header.fields(),
                 held,
                 now(),
                 0);

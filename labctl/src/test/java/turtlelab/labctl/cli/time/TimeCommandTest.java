@@ -44,7 +44,14 @@ class TimeCommandTest {
         assertRefused("time tenth", 2, "Only turtled can be slowed down");
         assertRefused("time next", 2, "run `labctl time manual`");
         assertRefused("time go", 2, "run `labctl time manual`");
-        assertRefused("time slow", 1, "use normal, 0.1x, 0.01x, manual, next, deliver or drop");
+        assertRefused(
+                "time slow", 1, "use normal, 0.1x, 0.01x, manual, next, deliver, drop or timeout");
+        assertRefused("time timeout", 1, "name the node");
+        assertRefused("time timeout turtle1", 2, "Only turtled");
+        assertRefused("time deliver --kind votes", 1, "use one of pre-vote,");
+        assertRefused("time deliver --to turtle9", 1, "its nodes are turtle1");
+        assertRefused("time drop 3 --all", 1, "not both");
+        assertRefused("time next --all", 1, "select messages");
         assertRefused("time lose", 1, "`labctl time` lists them");
         assertRefused("time go x", 1, "x is not a message number");
         assertRefused("time full 3", 1, "takes no number");

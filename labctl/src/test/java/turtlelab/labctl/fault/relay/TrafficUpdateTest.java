@@ -39,6 +39,6 @@ class TrafficUpdateTest {
 
     private static MessageEvent passed(long number, RelayLink link) {
         return new MessageEvent(
-                number, link, "append", 2, number, 1, MessageEvent.Status.PASSED, 0, 0);
+                number, link, "append", 2, number, 1, Map.of(), MessageEvent.Status.PASSED, 0, 0);
     }
 }

@@ -19,6 +19,8 @@ public sealed interface EngineEvent {
 
     record Tick() implements EngineEvent {}
 
+    record ElectionTimeout() implements EngineEvent {}
+
     record Arrived(RaftMessage message) implements EngineEvent {}
 
     record Unreachable(MemberId member) implements EngineEvent {}

@@ -73,6 +73,7 @@ public final class EngineLoop {
                 raft.step(RaftInput.TICK);
                 snapshots.tick();
             }
+            case EngineEvent.ElectionTimeout _ -> raft.step(new RaftInput.ElectionTimeout());
             case EngineEvent.Arrived(var message) -> raft.step(new RaftInput.Received(message));
             case EngineEvent.Unreachable(var member) ->
                     raft.step(new RaftInput.PeerUnreachable(member));

@@ -55,6 +55,12 @@ public final class Raft {
                     leadershipTransfer.tick();
                 }
             }
+            case RaftInput.ElectionTimeout _ -> {
+                if (!isLeader()) {
+                    state.timer.expire();
+                    role.tick();
+                }
+            }
             case RaftInput.Received(var message) -> received(message);
             case RaftInput.Proposed proposal -> proposed(proposal);
             case RaftInput.ChangeProposed proposal -> changeProposed(proposal);
@@ -124,19 +130,7 @@ public final class Raft {
 
     /** Returns a read-only view of the state with at most this many log entries. */
     public RaftDebugView debugView(int entries) {
-        long last = state.log.lastIndex();
-        long first = Math.max(state.log.start().index(), last - entries) + 1;
-        var tail = state.log.slice(first, last, Long.MAX_VALUE);
-        return new RaftDebugView(status(), state.vote(), timer(), tail);
-    }
-
-    private RaftDebugView.Timer timer() {
-        int election = state.config.electionTicks();
-        int timeout = state.timer.timeout();
-        return role instanceof Leader leader
-                ? new RaftDebugView.Timer(
-                        leader.ticksUntilDue(), state.config.heartbeatTicks(), election)
-                : new RaftDebugView.Timer(timeout - state.timer.elapsed(), timeout, election);
+        return new DebugViewBuilder(state, role).build(status(), entries);
     }
 
     /** The log in memory, for checks and tools. */

@@ -15,6 +15,9 @@ public sealed interface RaftInput {
     /** A tenth of a heartbeat interval is over. */
     record Tick() implements RaftInput {}
 
+    /** The election timer expires early, which is as safe as a fast clock. Leaders ignore it. */
+    record ElectionTimeout() implements RaftInput {}
+
     record Received(RaftMessage message) implements RaftInput {}
 
     /** Commands that are refused together or appended together. */

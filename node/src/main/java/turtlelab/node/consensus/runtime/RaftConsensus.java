@@ -175,6 +175,11 @@ public final class RaftConsensus implements Consensus, MessageSink {
         return inspection;
     }
 
+    /** Lets the election timer expire now, unless the engine is overloaded. */
+    public void expireElectionTimer() {
+        inbox.offerMessage(new EngineEvent.ElectionTimeout());
+    }
+
     private Inspection inspectNow(int entries) {
         return new Inspection(loop.raft().debugView(entries), runtime.tick(), ticker.toNextTick());
     }

@@ -45,6 +45,7 @@ final class ScriptedCluster {
             case "join" -> join(id(args, 0));
             case "elect" -> elect(node(args, 0));
             case "campaign" -> campaign(node(args, 0));
+            case "timeout" -> node(args, 0).step(new RaftInput.ElectionTimeout());
             case "tick" -> tick(node(args, 0), number(args, 1));
             case "propose" -> propose(node(args, 0), args.subList(1, args.size()));
             case "change" -> change(node(args, 0), args.get(1), id(args, 2));

@@ -10,8 +10,18 @@ import turtlelab.node.consensus.RaftStatus;
  *
  * @param vote {@link MemberId#NONE} if the node has not voted in this term
  * @param tail the last entries of the log
+ * @param peers empty unless the node leads
+ * @param syncing whether a term, vote or entry is not on disk yet
  */
-public record RaftDebugView(RaftStatus status, MemberId vote, Timer timer, List<RaftEntry> tail) {
+public record RaftDebugView(
+        RaftStatus status,
+        MemberId vote,
+        Timer timer,
+        List<RaftEntry> tail,
+        List<PeerIndexes> peers,
+        boolean syncing) {
+    /** A leader's nextIndex and matchIndex for one member. */
+    public record PeerIndexes(MemberId id, long next, long match) {}
 
     /**
      * A leader's heartbeat timer or another role's election timer, in ticks.

@@ -1,0 +1,46 @@
+package turtlelab.labctl.slowmotion;
+
+import java.util.List;
+import java.util.Optional;
+import turtlelab.labctl.fault.relay.MessageEvent;
+
+/** A filter for held messages. An empty list matches everything. */
+public record MessageSelector(
+        Optional<Long> number, List<String> from, List<String> to, List<String> kinds) {
+    /** The kinds of message that a relay reports. */
+    public static final List<String> KINDS =
+            List.of(
+                    ("pre-vote pre-vote-granted pre-vote-refused vote vote-granted vote-refused"
+                         + " append append-accepted append-refused commit heartbeat"
+                         + " heartbeat-answer forward forward-refused read read-answer take-over"
+                         + " snapshot snapshot-answer removed")
+                            .split(" ", -1));
+
+    /** How many of the matching messages a step takes. */
+    public enum Scope {
+        OLDEST,
+        ALL,
+        /** Also those that are sent in response, until none is held. */
+        UNTIL_IDLE
+    }
+
+    static MessageSelector of(Optional<Long> number) {
+        return new MessageSelector(number, List.of(), List.of(), List.of());
+    }
+
+    boolean matches(MessageEvent message) {
+        return number.map(it -> it == message.number()).orElse(true)
+                && allows(from, message.link().from())
+                && allows(to, message.link().to())
+                && allows(kinds, message.kind());
+    }
+
+    /** Whether it names a sender, a receiver or a kind. */
+    public boolean hasFilter() {
+        return !from.isEmpty() || !to.isEmpty() || !kinds.isEmpty();
+    }
+
+    private static boolean allows(List<String> wanted, String value) {
+        return wanted.isEmpty() || wanted.contains(value);
+    }
+}
