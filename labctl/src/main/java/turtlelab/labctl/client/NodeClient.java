@@ -239,7 +239,8 @@ public final class NodeClient {
                 json.path("version").asText(),
                 isCorrupt(json),
                 Json.texts(json.path("errors")).stream()
-                        .anyMatch(it -> it.contains("alarm:NOSPACE")));
+                        .anyMatch(it -> it.contains("alarm:NOSPACE")),
+                number(header.path("cluster_id")));
     }
 
     private static NodeStatus debugStatus(JsonNode vars) {
@@ -257,7 +258,8 @@ public final class NodeClient {
                 own.path("learner").asBoolean(),
                 own.path("version").asText(),
                 alarms.contains(id + " CORRUPT"),
-                alarms.stream().anyMatch(it -> it.endsWith(" NOSPACE")));
+                alarms.stream().anyMatch(it -> it.endsWith(" NOSPACE")),
+                0);
     }
 
     /** Whether a CORRUPT alarm names the responding node itself. */

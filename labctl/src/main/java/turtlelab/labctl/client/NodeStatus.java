@@ -9,6 +9,7 @@ package turtlelab.labctl.client;
  * @param revision the revision of the key-value store
  * @param isCorrupt whether a CORRUPT alarm names this node
  * @param isFull whether a NOSPACE alarm blocks writes, since a member has reached its quota
+ * @param clusterId 0 if the node does not tell
  */
 public record NodeStatus(
         long memberId,
@@ -20,7 +21,8 @@ public record NodeStatus(
         boolean isLearner,
         String version,
         boolean isCorrupt,
-        boolean isFull) {
+        boolean isFull,
+        long clusterId) {
 
     public boolean isLeader() {
         return leader != 0 && leader == memberId;

@@ -15,6 +15,9 @@ import turtlelab.labctl.lab.status.NodeReport;
  * healthy.
  */
 record NodeChecks(LiveLab lab) {
+    private static final String MERGE_CLUSTERS =
+            "choose the cluster to keep, copy the keys that only the other has, then run `labctl"
+                + " replace NODE` for the other's nodes";
 
     List<Diagnostic> findings() {
         var nodes = lab.lab().nodes();
@@ -23,7 +26,11 @@ record NodeChecks(LiveLab lab) {
         var findings = new ArrayList<>(addressCheck.findings(idle));
         findings.addAll(new LeftoverDataCheck(lab).findings(nodes));
         if (lab.folder().recorded().isPresent()) {
-            reports().stream().map(NodeChecks::health).forEach(findings::add);
+            var reports = reports();
+            reports.stream().map(NodeChecks::health).forEach(findings::add);
+            new LabStatus(reports)
+                    .clusterIdMismatch()
+                    .ifPresent(it -> findings.add(Diagnostic.problem(it, MERGE_CLUSTERS)));
         } else {
             findings.add(Diagnostic.note("no lab exists", "labctl up"));
         }

@@ -129,6 +129,17 @@ public final class FaultInjector {
         }
     }
 
+    /** Ends all faults, also hidden ones, without starting or replacing any node. */
+    void discardAll() throws InterruptedException {
+        if (store.read().faults().isEmpty()) {
+            return;
+        }
+        try (var _ = FaultLock.acquire(lab)) {
+            awaitDaemon(store.change(all -> all.map(Fault::expired)));
+            store.change(_ -> Stream.empty());
+        }
+    }
+
     /** Heals the expired faults. One that cannot be healed stays listed with the reason. */
     public void healExpired() throws InterruptedException {
         heal(_ -> false);
@@ -165,8 +176,7 @@ public final class FaultInjector {
         }
         var ended = listed.stream().filter(which.or(Fault::hasHealError)).toList();
         // Replacing a node that the user has repaired would wipe it again.
-        var open =
-                ended.stream().filter(it -> !it.hasHealError() || !processes.isUndone(it)).toList();
+        var open = ended.stream().filter(it -> !isRepaired(it)).toList();
         awaitDaemon(
                 store.change(
                         all ->
@@ -179,6 +189,11 @@ public final class FaultInjector {
                         .toList();
         store.change(all -> all.flatMap(it -> afterHealing(it, results).stream()));
         return results;
+    }
+
+    private boolean isRepaired(Fault fault) {
+        return (fault.hasHealError() || fault.kind() == FaultKind.WIPE)
+                && processes.isUndone(fault);
     }
 
     private static Optional<Fault> afterHealing(Fault fault, List<HealResult> results) {

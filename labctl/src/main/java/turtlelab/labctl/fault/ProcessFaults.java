@@ -147,7 +147,7 @@ record ProcessFaults(LiveLab lab, ProgressReporter progress) {
         new ReplaceAction(lab, progress, timeout()).run(nodes);
     }
 
-    /** Whether the user has ended it by `start`, `resume` or, after a failed heal, `replace`. */
+    /** Whether the user has ended it by `start`, `resume` or by replacing the member. */
     boolean isUndone(Fault fault) {
         if (fault.hasHealError()) {
             return lab.lab().nodes().stream()
@@ -160,6 +160,11 @@ record ProcessFaults(LiveLab lab, ProgressReporter progress) {
                         .map(lab::process);
         return switch (fault.kind()) {
             case KILL, POWER_LOSS -> daemons.allMatch(Optional::isPresent);
+            case WIPE ->
+                    daemons.allMatch(Optional::isPresent)
+                            && lab.lab().nodes().stream()
+                                    .filter(it -> fault.nodes().contains(it.name()))
+                                    .allMatch(this::isHealthyVoter);
             case PAUSE -> daemons.allMatch(it -> it.isPresent() && !it.get().paused());
             default -> false;
         };

@@ -1,23 +1,58 @@
 package turtlelab.labctl.incident;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import turtlelab.classroom.incident.Incident;
 import turtlelab.classroom.incident.IncidentAttempt;
-import turtlelab.drivers.local.LocalDriver;
+import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.incident.canary.CanaryProcess;
 import turtlelab.labctl.incident.scenario.IncidentContext;
 import turtlelab.labctl.incident.scenario.IncidentScenario;
 import turtlelab.labctl.incident.scenario.LabctlInvoker;
 import turtlelab.labctl.incident.scenario.ScenarioSetup;
-import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.setting.LabSettings;
 
-/** A launcher that sets up an incident in a new lab of three local turtled processes. */
+/** A launcher that sets up an incident on three new local processes, or on three empty machines. */
 public record IncidentLauncher(LiveLab planned, LabctlInvoker labctl, RandomGenerator random) {
+    private static final int NODES = 3;
+
+    /** Slow machines need their own timeouts in an incident too. */
+    private static final List<String> MACHINE_SETTINGS =
+            List.of("election-timeout", "heartbeat-interval");
+
+    /** Why the incident cannot run in the planned lab, with the fix. */
+    public Optional<String> obstacle(Incident incident) {
+        int count = planned.lab().nodes().size();
+        if (planned.driver() instanceof MachineDriver && count != NODES) {
+            return Optional.of(
+                    "an incident needs three machines, not %d: add --seat 1 to run it in local processes"
+                            .formatted(count));
+        }
+        return IncidentScenario.of(incident.name())
+                .obstacle(planned)
+                .map(it -> incident.name() + " " + it);
+    }
+
+    /** Builds or finds the engine's program, and throws if there is none. It changes no lab. */
+    public void prepare(ProgressReporter progress) throws InterruptedException {
+        lab().prepare(progress::note);
+    }
+
+    private LiveLab lab() {
+        var settings = LabSettings.NONE;
+        for (var flag : MACHINE_SETTINGS) {
+            var value = planned.lab().settings().written().get(flag);
+            if (value != null && planned.driver() instanceof MachineDriver) {
+                settings = settings.with(flag, value);
+            }
+        }
+        return planned.withLab(
+                planned.lab().withSettings(settings).withTls(false).withNodes(NODES));
+    }
 
     /**
      * Returns once the symptoms are visible and the timer has started.
@@ -51,16 +86,8 @@ public record IncidentLauncher(LiveLab planned, LabctlInvoker labctl, RandomGene
     private IncidentContext setUp(
             IncidentScenario scenario, IncidentStore store, ProgressReporter progress)
             throws InterruptedException {
-        var lab =
-                planned.lab()
-                        .withDriver(LocalDriver.NAME)
-                        .withEngine(Engine.TURTLED)
-                        .withSettings(LabSettings.NONE)
-                        .withTls(false)
-                        .withNodes(3);
-        var live = LiveLab.on(lab, planned.folder());
-        live.prepare(progress::note);
-        var setup = new ScenarioSetup(live, store.path(), labctl, random);
+        prepare(progress);
+        var setup = new ScenarioSetup(lab(), store.path(), labctl, random);
         var context = scenario.setUp(setup);
         setup.await("its symptoms", () -> scenario.hasSymptoms(context));
         return context;

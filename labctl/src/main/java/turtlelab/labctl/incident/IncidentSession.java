@@ -2,10 +2,12 @@ package turtlelab.labctl.incident;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import turtlelab.classroom.incident.AttemptRecord;
 import turtlelab.classroom.incident.IncidentAttempt;
 import turtlelab.classroom.incident.IncidentStep;
@@ -14,6 +16,7 @@ import turtlelab.common.base.Deadline;
 import turtlelab.common.text.Printable;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.incident.canary.CanaryProcess;
+import turtlelab.labctl.incident.canary.ChangeLog;
 import turtlelab.labctl.incident.canary.OrderLog;
 import turtlelab.labctl.incident.canary.PriceCache;
 import turtlelab.labctl.incident.canary.ShopOrder;
@@ -33,6 +36,7 @@ public final class IncidentSession {
     private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(45);
     private static final Duration RECHECK_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    private static final Duration LAST_CHANGE_TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_STEPS = 1_000;
 
     /** Attempts per solution command, which may run into an election. */
@@ -67,17 +71,44 @@ public final class IncidentSession {
         long millis = Math.max(0, FaultStore.now() - attempt.began());
         var acknowledged =
                 orderLog().orders().stream().map(it -> it.at() - attempt.began()).toList();
-        var steps =
-                store.commands().entries().stream()
+        var commands = store.commands().entries();
+        var typed =
+                commands.stream()
                         .map(
                                 it ->
                                         new IncidentStep(
-                                                it.at() - attempt.began(), it.words(), it.exit()))
+                                                it.at() - attempt.began(), it.words(), it.exit()));
+        var served =
+                new ChangeLog(store.path())
+                        .besides(commands).stream()
+                                .map(
+                                        it ->
+                                                IncidentStep.served(
+                                                        it.to() - attempt.began(),
+                                                        it.verb(),
+                                                        it.node()));
+        var steps =
+                Stream.concat(typed, served)
+                        .sorted(Comparator.comparingLong(IncidentStep::at))
                         .filter(it -> it.at() >= 0 && !it.asksThePager())
                         .limit(MAX_STEPS)
                         .toList();
         var outages = Outage.between(acknowledged, Math.min(millis, MAX_DURATION.toMillis()));
         return new AttemptRecord(attempt, millis, outages, steps, AttemptRecord.State.OPEN, 0);
+    }
+
+    /** The report once the canary has seen the learner's last change. */
+    private AttemptRecord finalReport() throws InterruptedException {
+        long now = FaultStore.now();
+        var live = lab.get();
+        if (live.isPresent() && new CanaryProcess(store.folder()).isRunning()) {
+            var _ =
+                    Deadline.in(LAST_CHANGE_TIMEOUT, live.get().time())
+                            .await(
+                                    POLL_INTERVAL,
+                                    () -> new ChangeLog(store.path()).isCompleteUntil(now));
+        }
+        return report();
     }
 
     /** The shop's view, as sentences. Restarts a dead canary in the incident's own lab. */
@@ -117,7 +148,7 @@ public final class IncidentSession {
     public Optional<String> finish() throws InterruptedException {
         var found = checkRepair(RECHECK_TIMEOUT);
         if (found.isPassed()) {
-            store.close(report().ended(AttemptRecord.State.REPAIRED, 0));
+            store.close(finalReport().ended(AttemptRecord.State.REPAIRED, 0));
             return Optional.empty();
         }
         var sentence = found.message(orderLog().file());
@@ -140,7 +171,7 @@ public final class IncidentSession {
                 found.problem().isEmpty()
                         ? AttemptRecord.State.REPAIRED
                         : AttemptRecord.State.GIVEN_UP;
-        var report = report().ended(state, found.lost().size());
+        var report = finalReport().ended(state, found.lost().size());
         store.close(report);
         return report;
     }

@@ -69,7 +69,8 @@ class NodeClientTest {
                                 false,
                                 "3.4.23",
                                 false,
-                                false));
+                                false,
+                                13));
     }
 
     @Test

@@ -19,6 +19,8 @@ import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
+import turtlelab.labctl.incident.canary.ChangeLog;
+import turtlelab.labctl.incident.canary.ServedChange;
 import turtlelab.labctl.incident.scenario.IncidentScenario;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.render.ProgressReporter;
@@ -148,5 +150,28 @@ class IncidentSessionTest {
         }
         assertThat(labctl("fault heal kill turtle2").out()).contains("healed: kill turtle2");
         assertThat(driver.running()).hasSize(3);
+    }
+
+    @Test
+    void aRefusedStartChangesNothing() {
+        for (var line :
+                List.of(
+                        "time-travel --engine etcd",
+                        "molasses --driver vagrant",
+                        "molasses --driver netns")) {
+            assertThat(labctl("incident start --replace " + line).exitCode()).as(line).isEqualTo(2);
+            assertThat(driver.running()).hasSize(3);
+            assertThat(store().isOpen()).isFalse();
+        }
+    }
+
+    @Test
+    void aChangeByAnotherClientIsAStepInTheTimeline() {
+        open();
+        long now = FaultStore.now();
+        new ChangeLog(store().path()).append(new ServedChange(now, now, "turtle1", "compaction"));
+
+        assertThat(labctl("incident finish --give-up").out())
+                .contains("steps 1,", "compaction, served by turtle1 [step]");
     }
 }

@@ -156,7 +156,7 @@ public final class IncidentCatalog {
                 The repair shop returned {node} with its disk "as good as before". It exits right \
                 after each start. Orders go on, but one more failure stops them.\
                 """,
-                new Incident.Par(4, 4),
+                new Incident.Par(4, 5),
                 List.of(
                         "What did {node} log before it exited?",
                         """
@@ -174,9 +174,11 @@ public final class IncidentCatalog {
                                 new Incident.Symptom(
                                         "labctl logs {node}",
                                         "logs",
-                                        "an entry is committed, but the log ends before it")),
+                                        "tocommit is out of range; etcd panics, turtled exits")),
                         """
-                        `labctl replace {node}` removes the member, wipes it, and adds it again.\
+                        `labctl replace {node}` removes the member, wipes it, and adds it again. \
+                        By hand: `etcdctl member remove`, `labctl fault add wipe {node}`, `etcdctl \
+                        member add`, `labctl start {node}`.\
                         """,
                         """
                         Restarting the leader. A new leader does not know what {node} once had, \
@@ -280,7 +282,7 @@ public final class IncidentCatalog {
                         own. Both clusters were healthy, and both took orders.\
                         """,
                         List.of(
-                                new Incident.Symptom("labctl status", "status", "two leaders"),
+                                new Incident.Symptom("labctl status", "status", "two cluster IDs"),
                                 new Incident.Symptom(
                                         "labctl ctl endpoint status -w json",
                                         "endpoint status",

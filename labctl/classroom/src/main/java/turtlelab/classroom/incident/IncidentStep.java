@@ -1,5 +1,8 @@
 package turtlelab.classroom.incident;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -7,8 +10,14 @@ import java.util.regex.Pattern;
  * A command of the learner, timed in milliseconds since the start.
  *
  * @param words the arguments of {@code labctl}
+ * @param servedBy the node that served it, if another client sent it; otherwise empty
  */
-public record IncidentStep(long at, List<String> words, int exit) {
+public record IncidentStep(
+        long at,
+        List<String> words,
+        int exit,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+                String servedBy) {
     private static final int USAGE_ERROR = 1;
     private static final int REFUSED = 2;
     private static final Pattern LAB_OPTION =
@@ -30,6 +39,16 @@ public record IncidentStep(long at, List<String> words, int exit) {
 
     public IncidentStep {
         words = List.copyOf(words);
+    }
+
+    /** A command of labctl. */
+    public IncidentStep(long at, List<String> words, int exit) {
+        this(at, words, exit, "");
+    }
+
+    /** Another client's request, named by its etcdctl subcommand. */
+    public static IncidentStep served(long at, String verb, String node) {
+        return new IncidentStep(at, List.of("ctl", verb), 0, node);
     }
 
     /** Whether it may have changed something; read-only and refused commands are free. */

@@ -54,6 +54,11 @@ public record IncidentTimeline(AttemptRecord history) {
     }
 
     private static Entry of(IncidentStep step, boolean isFirstSymptom) {
+        if (!step.servedBy().isEmpty()) {
+            return new Entry(
+                    step.at(),
+                    "%s, served by %s [step]".formatted(step.words().getLast(), step.servedBy()));
+        }
         var typed = Printable.line(String.join(" ", step.words()));
         var shown =
                 typed.length() > MAX_COMMAND_LENGTH

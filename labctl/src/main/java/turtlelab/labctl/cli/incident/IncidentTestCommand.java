@@ -14,6 +14,7 @@ import turtlelab.classroom.incident.Incident;
 import turtlelab.classroom.incident.IncidentCatalog;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.incident.scenario.IncidentScenario;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.action.TemporaryLab;
 
@@ -59,7 +60,16 @@ final class IncidentTestCommand implements Callable<Integer> {
         var time = options.session().context().time();
         long began = time.nanos();
         Optional<String> failure;
-        try (var temporary = TemporaryLab.open(Engine.TURTLED, HEAP, 3)) {
+        try (var temporary =
+                TemporaryLab.open(options.requestedEngine().orElse(Engine.TURTLED), HEAP, 3)) {
+            var obstacle = IncidentScenario.of(incident.name()).obstacle(temporary.live());
+            if (obstacle.isPresent()) {
+                options.session()
+                        .streams()
+                        .out()
+                        .printf("skip   %s %s%n", incident.name(), obstacle.get());
+                return true;
+            }
             var labctl =
                     ScopedLabctl.of(
                             options, temporary.live().folder(), ScopedLabctl.into(transcript));

@@ -23,7 +23,7 @@ import turtlelab.labctl.slowmotion.SlowMotionMessages;
 @Command(
         name = "status",
         header = "Show each node: role, term, indexes, health, process.",
-        description = "Exits with 0 when all members are healthy, else with 5.",
+        description = "Exits with 0 when all members are healthy and in one cluster, else with 5.",
         footer = {
             "%nExamples:",
             "  labctl status",
@@ -57,7 +57,9 @@ public final class StatusCommand implements Callable<Integer> {
             var status = LabStatus.probe(lab, nodes);
             print(lab, status);
             if (!watch || options.session().streams().out().checkError()) {
-                return status.allMembersHealthy() ? ExitCodes.OK : ExitCodes.UNHEALTHY;
+                return status.allMembersHealthy() && status.clusterIdMismatch().isEmpty()
+                        ? ExitCodes.OK
+                        : ExitCodes.UNHEALTHY;
             }
             lab.time().pause(REFRESH_INTERVAL);
         }

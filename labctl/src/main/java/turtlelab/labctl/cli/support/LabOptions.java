@@ -77,6 +77,21 @@ public final class LabOptions {
         return explicitSession != null ? explicitSession : ((CliSession.Source) root()).session();
     }
 
+    /** The engine that the command line names. */
+    public Optional<Engine> requestedEngine() {
+        return Optional.ofNullable(engine);
+    }
+
+    /** The driver that the command line names. */
+    public Optional<String> requestedDriver() {
+        return Optional.ofNullable(driver);
+    }
+
+    /** The lab of the file and the options, even if another one exists. */
+    public Lab described() {
+        return configured(Optional.empty());
+    }
+
     /** The invoker for other commands. */
     public CommandInvoker invoker() {
         return (CommandInvoker) root();

@@ -105,9 +105,11 @@ public final class StatusPrinter {
 
     /** The fixes for nodes that need attention, which do not fit into the table. */
     private static Stream<String> remarks(LabStatus probe) {
-        return probe.reports().stream()
-                .filter(NodeReport::needsIntervention)
-                .map(report -> report.node().name() + ": " + report.reason());
+        var ofNodes =
+                probe.reports().stream()
+                        .filter(NodeReport::needsIntervention)
+                        .map(report -> report.node().name() + ": " + report.reason());
+        return Stream.concat(probe.clusterIdMismatch().stream(), ofNodes);
     }
 
     private static String[] cells(NodeReport report) {
@@ -161,6 +163,9 @@ public final class StatusPrinter {
                 .ifPresent(
                         status -> {
                             json.put("id", Long.toHexString(status.memberId()));
+                            if (status.clusterId() != 0) {
+                                json.put("clusterId", Long.toHexString(status.clusterId()));
+                            }
                             json.put("role", report.role());
                             json.put("term", status.term());
                             json.put("commitIndex", status.commitIndex());

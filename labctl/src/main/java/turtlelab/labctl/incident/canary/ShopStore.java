@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import turtlelab.labctl.client.KeyValueClient;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.client.NodeResult;
 
@@ -26,9 +25,15 @@ public record ShopStore(NodeClient node) {
     /** A value (empty if absent), its mod revision, and the store's revision. */
     public record ReadResult(String value, long modRevision, long revision) {}
 
-    /** Whether the write was acknowledged. */
+    /**
+     * Whether the write was acknowledged. It is a transaction, so that every Put in a node's
+     * metrics is the learner's.
+     */
     public boolean put(String key, String value) {
-        return new KeyValueClient(node).put(key, value).toOptional().isPresent();
+        var put = Map.of("request_put", Map.of("key", encoded(key), "value", encoded(value)));
+        return node.call("/v3/kv/txn", Map.of("success", List.of(put)), _ -> true)
+                .toOptional()
+                .isPresent();
     }
 
     public Optional<ReadResult> read(String key) {
@@ -85,14 +90,6 @@ public record ShopStore(NodeClient node) {
         var range = Map.of("key", encoded(PRICE), "revision", revision);
         return node.call("/v3/kv/range", range, _ -> true) instanceof NodeResult.Failure<?>(var why)
                 && why.contains("compacted");
-    }
-
-    public Optional<String> clusterId() {
-        return node.call(
-                        "/v3/maintenance/status",
-                        Map.of(),
-                        it -> it.path("header").path("cluster_id").asText())
-                .toOptional();
     }
 
     private static String rangeEnd(String prefix) {

@@ -9,6 +9,8 @@ import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.incident.canary.ShopStore;
+import turtlelab.labctl.lab.Engine;
+import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
@@ -22,6 +24,13 @@ final class ClockSkewScenario implements IncidentScenario {
     private static final Duration TOLERANCE = Duration.ofSeconds(30);
 
     private static final List<String> CUSTOMERS = List.of("4f1c", "9b27", "e06a");
+
+    @Override
+    public Optional<String> obstacle(LiveLab lab) {
+        return IncidentContext.problemIf(
+                lab.lab().engine() != Engine.TURTLED,
+                "needs a fault that only turtled can inject: leave --engine out");
+    }
 
     @Override
     public IncidentContext setUp(ScenarioSetup scenarioSetup) throws InterruptedException {

@@ -2,6 +2,7 @@ package turtlelab.labctl.incident.scenario;
 
 import java.util.List;
 import java.util.Optional;
+import turtlelab.labctl.lab.LiveLab;
 
 /** A scenario that reproduces one incident on real nodes. */
 public interface IncidentScenario {
@@ -18,6 +19,11 @@ public interface IncidentScenario {
             case "molasses" -> new SlowLeaderScenario();
             default -> throw new IllegalArgumentException("no scenario for " + name);
         };
+    }
+
+    /** Why it cannot be set up in this lab, with the fix; the clause does not reveal the cause. */
+    default Optional<String> obstacle(LiveLab lab) {
+        return Optional.empty();
     }
 
     /** Creates the lab and causes the failure. */

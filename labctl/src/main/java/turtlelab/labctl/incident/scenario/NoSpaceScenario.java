@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import turtlelab.labctl.client.NodeStatus;
-import turtlelab.labctl.setting.LabSettings;
 
 /** The {@code no-space} scenario: old revisions of one key fill the quota. */
 final class NoSpaceScenario implements IncidentScenario {
@@ -16,8 +15,9 @@ final class NoSpaceScenario implements IncidentScenario {
 
     @Override
     public IncidentContext setUp(ScenarioSetup scenarioSetup) throws InterruptedException {
-        var quota = LabSettings.NONE.with("quota-backend-bytes", QUOTA);
-        var context = scenarioSetup.healthy(lab -> lab.withSettings(quota));
+        var context =
+                scenarioSetup.healthy(
+                        lab -> lab.withSettings(lab.settings().with("quota-backend-bytes", QUOTA)));
         var report = "sold out ".repeat(REPORT_BYTES / 9);
         scenarioSetup.await(
                 "a full database",

@@ -3,8 +3,10 @@ package turtlelab.labctl.incident.scenario;
 import java.util.List;
 import java.util.Optional;
 import turtlelab.drivers.exec.FileTree;
+import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.fault.KillFault;
 import turtlelab.labctl.lab.BootstrapConfig;
+import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeNumbering;
 import turtlelab.labctl.lab.status.LabStatus;
 
@@ -13,6 +15,13 @@ import turtlelab.labctl.lab.status.LabStatus;
  * disk.
  */
 final class QuorumLossScenario implements IncidentScenario {
+    @Override
+    public Optional<String> obstacle(LiveLab lab) {
+        return IncidentContext.problemIf(
+                lab.driver() instanceof MachineDriver,
+                "needs a further machine: add --seat 1 to run it in local processes");
+    }
+
     @Override
     public IncidentContext setUp(ScenarioSetup scenarioSetup) throws InterruptedException {
         var healthy = scenarioSetup.healthy(lab -> lab);

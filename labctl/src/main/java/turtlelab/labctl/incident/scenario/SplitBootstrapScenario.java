@@ -44,7 +44,7 @@ final class SplitBootstrapScenario implements IncidentScenario {
     }
 
     @Override
-    public Optional<String> unrepaired(IncidentContext context) {
+    public Optional<String> unrepaired(IncidentContext context) throws InterruptedException {
         return IncidentContext.problemIf(
                 isSplit(context),
                 "Writes are acknowledged, but orders still vanish and come back.");
@@ -56,8 +56,7 @@ final class SplitBootstrapScenario implements IncidentScenario {
         return Stream.concat(context.replayCommands(context.other()), replace).toList();
     }
 
-    private static boolean isSplit(IncidentContext context) {
-        var nodes = context.lab().lab().nodes().stream();
-        return nodes.flatMap(it -> context.store(it).clusterId().stream()).distinct().count() > 1;
+    private static boolean isSplit(IncidentContext context) throws InterruptedException {
+        return LabStatus.probe(context.lab()).clusterIdMismatch().isPresent();
     }
 }

@@ -3,7 +3,7 @@ package turtlelab.labctl.incident.scenario;
 import java.util.List;
 import java.util.Optional;
 import turtlelab.common.text.AtomicFile;
-import turtlelab.drivers.exec.FileTree;
+import turtlelab.drivers.exec.CommandFailedException;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.labctl.fault.KillFault;
 import turtlelab.labctl.fault.PauseFault;
@@ -28,16 +28,22 @@ final class StaleDiskScenario implements IncidentScenario {
         new PauseFault(lab, node).heal();
         scenarioSetup.placeOrders(lab, node, 10);
         new KillFault(lab, node).inject();
-        FileTree.remove(files);
+        shell.expect(ShellCommand.of("rm", "-r", files.toString()));
         shell.expect(ShellCommand.of("mv", older.toString(), files.toString()));
-        lab.launch(node);
+        try {
+            lab.launch(node);
+        } catch (CommandFailedException e) { // systemd may already report the exit
+            if (!hasSymptoms(context)) {
+                throw e;
+            }
+        }
         return context;
     }
 
     @Override
     public boolean hasSymptoms(IncidentContext context) {
         return !context.runs(context.node())
-                && context.hasLogged(context.node(), "entries were lost");
+                && context.hasLogged(context.node(), "is out of range [lastIndex(");
     }
 
     @Override

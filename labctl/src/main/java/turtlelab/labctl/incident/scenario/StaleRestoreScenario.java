@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import turtlelab.common.base.InParallel;
+import turtlelab.drivers.machine.MachineDriver;
+import turtlelab.labctl.fault.MachineReset;
 import turtlelab.labctl.incident.canary.PriceCache;
 import turtlelab.labctl.incident.canary.ShopStore;
 import turtlelab.labctl.lab.LiveLab;
@@ -26,10 +28,15 @@ final class StaleRestoreScenario implements IncidentScenario {
     @Override
     public IncidentContext setUp(ScenarioSetup scenarioSetup) throws InterruptedException {
         var snapshot = scenarioSetup.shopDir().resolve("yesterday.db");
-        var before = scenarioSetup.create(scenarioSetup.plan(lab -> lab.withNodes(1)));
-        writeHistory(scenarioSetup, before, snapshot);
-        new DownAction(before, ProgressReporter.silent(), ScenarioSetup.TIMEOUT).run();
         var lab = scenarioSetup.plan(it -> it);
+        if (lab.driver() instanceof MachineDriver) {
+            writeHistory(scenarioSetup, scenarioSetup.create(lab), snapshot);
+            new MachineReset(lab, ProgressReporter.silent()).run();
+        } else {
+            var before = scenarioSetup.create(scenarioSetup.plan(it -> it.withNodes(1)));
+            writeHistory(scenarioSetup, before, snapshot);
+            new DownAction(before, ProgressReporter.silent(), ScenarioSetup.TIMEOUT).run();
+        }
         new RestoreAction(lab, ProgressReporter.silent()).from(snapshot, 0);
         var nodes = scenarioSetup.create(lab).lab().nodes();
         var context =
@@ -47,7 +54,8 @@ final class StaleRestoreScenario implements IncidentScenario {
         var store = new ShopStore(lab.client(node));
         scenarioSetup.await("a price", () -> store.put(ShopStore.PRICE, "10"));
         scenarioSetup.placeOrders(lab, node, 4);
-        scenarioSetup.run("ctl", "snapshot", "save", snapshot.toString());
+        scenarioSetup.run(
+                "ctl", "--endpoints", lab.endpoint(node), "snapshot", "save", snapshot.toString());
         scenarioSetup.placeOrders(lab, node, 2);
         scenarioSetup.await("a day's writes", () -> advanceRevision(store));
         scenarioSetup.await("a price", () -> store.put(ShopStore.PRICE, "12"));

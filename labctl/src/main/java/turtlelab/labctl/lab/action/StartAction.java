@@ -132,6 +132,8 @@ public final class StartAction {
                         if (found.containsKey(node)) {
                             progress.stage(node.name(), "running already");
                         } else {
+                            new RejoinConfigurer(lab, progress)
+                                    .configure(node, running(List.of(), found));
                             launch(node);
                             launched.add(node);
                         }

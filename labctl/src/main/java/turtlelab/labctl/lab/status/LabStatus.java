@@ -1,11 +1,14 @@
 package turtlelab.labctl.lab.status;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.InParallel;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.labctl.client.NodeStatus;
 import turtlelab.labctl.lab.LiveLab;
 
 /** The result of probing several nodes concurrently. */
@@ -32,7 +35,9 @@ public record LabStatus(List<NodeReport> reports) {
     /** Marks unhealthy nodes that are no longer members. */
     private LabStatus withRemoved(LiveLab lab) {
         var healthy = reports.stream().filter(NodeReport::isHealthy).findFirst();
-        if (allHealthy() || healthy.isEmpty()) {
+        // With several healthy clusters, a node that one does not list may belong to another.
+        var serving = new LabStatus(reports.stream().filter(NodeReport::isHealthy).toList());
+        if (allHealthy() || healthy.isEmpty() || serving.clusterIdMismatch().isPresent()) {
             return this;
         }
         return LabMembership.fetch(lab, healthy.get().node())
@@ -87,6 +92,25 @@ public record LabStatus(List<NodeReport> reports) {
     /** Whether all members are healthy; removed nodes are ignored. */
     public boolean allMembersHealthy() {
         return !members().isEmpty() && members().stream().allMatch(NodeReport::isHealthy);
+    }
+
+    /** A phrase that names each cluster's nodes, if they report more than one cluster ID. */
+    public Optional<String> clusterIdMismatch() {
+        var clusters = new LinkedHashMap<Long, List<String>>();
+        for (var report : reports) {
+            long id = report.status().map(NodeStatus::clusterId).orElse(0L);
+            if (id != 0) {
+                clusters.computeIfAbsent(id, _ -> new ArrayList<>()).add(report.node().name());
+            }
+        }
+        var parts = new ArrayList<String>();
+        clusters.forEach(
+                (id, names) -> parts.add("%x on %s".formatted(id, String.join(", ", names))));
+        return parts.size() < 2
+                ? Optional.empty()
+                : Optional.of(
+                        "%d cluster IDs, so these are separate clusters: %s"
+                                .formatted(parts.size(), String.join("; ", parts)));
     }
 
     /** The nodes that are not known to be removed. */

@@ -11,7 +11,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.KillFault;
+import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
@@ -67,5 +69,25 @@ class EtcdLabTest {
         new StartAction(lab, ProgressReporter.silent(), Duration.ofMinutes(1))
                 .run(List.of(kill.node()));
         assertThat(LabStatus.probe(lab).allHealthy()).isTrue();
+    }
+
+    @Test
+    void aWipedNodeThatWasRemovedAndAddedAgainJoinsAtItsStart() throws InterruptedException {
+        lab = lab.withLab(TestLabs.threeTurtles(11));
+        new UpAction(lab, ProgressReporter.silent(), TIMEOUT).run();
+        var node = lab.lab().node("turtle3");
+        var faults = new FaultInjector(lab, ProgressReporter.silent());
+        faults.add(FaultSpec.parse("wipe turtle3"), true);
+        var leader = LabStatus.settled(lab, TIMEOUT).leader().orElseThrow().node();
+        var changer = new MembershipChanger(lab, lab.client(leader), false);
+        changer.remove(changer.member(lab.urls(node).peer()).orElseThrow());
+        var added = changer.add(node);
+
+        new StartAction(lab, ProgressReporter.silent(), TIMEOUT).run(List.of(node));
+
+        assertThat(LabStatus.settled(lab, TIMEOUT).allHealthy()).isTrue();
+        assertThat(faults.active()).isEmpty();
+        faults.healOwn();
+        assertThat(changer.member(lab.urls(node).peer()).orElseThrow().id()).isEqualTo(added.id());
     }
 }

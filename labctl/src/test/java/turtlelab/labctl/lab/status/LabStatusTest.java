@@ -83,4 +83,14 @@ class LabStatusTest {
         assertThat(reports.getLast().reason())
                 .isEqualTo("it is not a member of the cluster: run `labctl replace turtle3`");
     }
+
+    @Test
+    void twoHealthyClustersAreReportedByTheirIds() throws InterruptedException {
+        assertThat(LabStatus.probe(lab).clusterIdMismatch()).isEmpty();
+        driver.strangers.add("turtle1");
+
+        assertThat(LabStatus.probe(lab).clusterIdMismatch().orElseThrow())
+                .startsWith("2 cluster IDs")
+                .endsWith("bad on turtle1; c1 on turtle2, turtle3");
+    }
 }

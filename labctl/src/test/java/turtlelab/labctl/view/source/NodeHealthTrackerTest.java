@@ -22,7 +22,7 @@ class NodeHealthTrackerTest {
     private final NodeHealthTracker healthTracker = new NodeHealthTracker("t1", time, told::addAll);
 
     private void respond(long leader, boolean full) {
-        var status = new NodeStatus(1, leader, 4, 9, 8, 5, false, "3.4", false, full);
+        var status = new NodeStatus(1, leader, 4, 9, 8, 5, false, "3.4", false, full, 0);
         healthTracker.onStatus(status, Optional.of("t" + leader).filter(_ -> leader != 0));
     }
 

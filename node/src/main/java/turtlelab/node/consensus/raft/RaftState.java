@@ -141,7 +141,7 @@ final class RaftState {
     void commitTo(long index) {
         if (index > log.lastIndex()) {
             throw new DataLossException(
-                    "entry %d is committed, but the log ends at %d: entries were lost"
+                    "tocommit(%d) is out of range [lastIndex(%d)]: committed entries were lost"
                             .formatted(index, log.lastIndex()));
         }
         commit = Math.max(commit, index);

@@ -1,0 +1,63 @@
+package turtlelab.labctl.lab.action;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import turtlelab.common.client.RemoteMember;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.NodeConf;
+import turtlelab.labctl.lab.status.LabMembership;
+import turtlelab.labctl.render.ProgressReporter;
+
+/**
+ * The step of etcd's member replacement between {@code member add} and the start: it gives a node
+ * without data the initial cluster that {@code member add} printed, and the state {@code existing}.
+ */
+record RejoinConfigurer(LiveLab lab, ProgressReporter progress) {
+    private static final String CLUSTER = "ETCD_INITIAL_CLUSTER";
+    private static final String STATE = "ETCD_INITIAL_CLUSTER_STATE";
+
+    /** Does nothing unless one of the running nodes lists this one as its only unstarted member. */
+    void configure(NodeSpec node, List<NodeSpec> running) {
+        if (running.isEmpty() || hasLog(node)) {
+            return;
+        }
+        var conf = lab.conf(node);
+        if (!conf.settings().containsKey(CLUSTER)) {
+            return; // it uses discovery
+        }
+        running.stream()
+                .flatMap(it -> LabMembership.fetch(lab, it).stream())
+                .map(LabMembership::members)
+                .filter(it -> awaitsOnly(node, it))
+                .findFirst()
+                .ifPresent(it -> write(node, conf, it));
+    }
+
+    private boolean hasLog(NodeSpec node) {
+        var wal = lab.driver().location(node).data().resolve("member/wal");
+        return lab.driver()
+                .shell(node)
+                .run(ShellCommand.of("test", "-e", wal.toString()))
+                .succeeded();
+    }
+
+    private boolean awaitsOnly(NodeSpec node, List<RemoteMember> members) {
+        var unstarted = members.stream().filter(it -> !it.started()).toList();
+        return unstarted.size() == 1
+                && unstarted.getFirst().isUnstartedAt(List.of(lab.urls(node).peer()));
+    }
+
+    private void write(NodeSpec node, NodeConf conf, List<RemoteMember> members) {
+        var entries = members.stream().map(it -> it.entry(node.name())).sorted().toList();
+        var settings = new LinkedHashMap<>(conf.settings());
+        settings.put(CLUSTER, String.join(",", entries));
+        if (!"existing".equals(settings.put(STATE, "existing"))) {
+            progress.stage(node.name(), "joins with initial-cluster-state=existing");
+        }
+        lab.driver()
+                .shell(node)
+                .write(lab.driver().location(node).conf(), new NodeConf(settings).render());
+    }
+}
