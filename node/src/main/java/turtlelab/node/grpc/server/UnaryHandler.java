@@ -7,6 +7,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.grpc.EtcdError;
+import turtlelab.node.grpc.RequestStats;
 import turtlelab.node.grpc.Rpc;
 import turtlelab.node.grpc.RpcResult;
 import turtlelab.node.grpc.admission.Http2Call;
@@ -60,6 +61,7 @@ final class UnaryHandler<Q extends Message, A extends Message>
         private final Metadata headers;
         private @Nullable Q request;
         private boolean closed;
+        private RequestStats stats = RequestStats.NONE;
         private final Http2Call stream = Http2Call.starting();
         private final ReservationHolder reservation = new ReservationHolder();
 
@@ -86,11 +88,13 @@ final class UnaryHandler<Q extends Message, A extends Message>
             if (received == null) {
                 reject("Half-closed without a request");
             } else if (!closed) {
+                stats = RequestStats.begin(rpc, received);
                 var _ = rpc.invoke(received, headers).thenAccept(this::send);
             }
         }
 
         private void send(RpcResult<A> rpcResult) {
+            stats.end(rpcResult);
             if (rpcResult instanceof RpcResult.Ok<A>(var message, var held)) {
                 var parts = held.parts();
                 if (parts.isPresent()) {
@@ -110,6 +114,7 @@ final class UnaryHandler<Q extends Message, A extends Message>
 
         @Override
         public void onCancel() {
+            stats.cancel();
             reservation.release();
         }
 

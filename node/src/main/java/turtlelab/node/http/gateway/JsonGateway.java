@@ -24,6 +24,7 @@ import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.MemoryReservation;
 import turtlelab.node.grpc.RangeParts;
 import turtlelab.node.grpc.RequestLimits;
+import turtlelab.node.grpc.RequestStats;
 import turtlelab.node.grpc.ResponseLimitLog;
 import turtlelab.node.grpc.Rpc;
 import turtlelab.node.grpc.RpcResult;
@@ -211,10 +212,14 @@ public final class JsonGateway {
         if (nanos < GrpcTimeout.MIN_NANOS) {
             return RpcResult.failed(EtcdError.DEADLINE_EXCEEDED);
         }
+        var stats = RequestStats.begin(call, message);
         var response = call.invoke(message, GrpcHeaders.of(headers));
         try {
-            return response.get(nanos, TimeUnit.NANOSECONDS);
+            var result = response.get(nanos, TimeUnit.NANOSECONDS);
+            stats.end(result);
+            return result;
         } catch (TimeoutException _) {
+            stats.cancel();
             var _ = response.thenAccept(JsonGateway::drop);
             return RpcResult.failed(
                     nanos < timeout.toNanos() ? EtcdError.DEADLINE_EXCEEDED : EtcdError.TIMED_OUT);
