@@ -1,11 +1,14 @@
 package turtlelab.labctl.cli.lifecycle;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.action.DataSwapAction;
 import turtlelab.labctl.lab.action.ForceNewCluster;
 import turtlelab.labctl.lab.action.StartAction;
 import turtlelab.labctl.render.ProgressReporter;
@@ -27,6 +30,14 @@ public final class StartCommand extends NodeLifecycleCommand {
                             + " cluster, with its data. Applies to this start only.")
     private boolean forceNewCluster;
 
+    @Option(
+            names = "--data-from",
+            paramLabel = "DIR",
+            description =
+                    "Start the one named node on a copy of this data dir, as `etcdutl snapshot"
+                            + " restore` creates it. The old data is kept.")
+    private @Nullable Path dataFrom;
+
     public StartCommand() {
         super("Started nodes keep running: `labctl start` continues, `labctl status` shows them.");
     }
@@ -34,6 +45,9 @@ public final class StartCommand extends NodeLifecycleCommand {
     @Override
     void act(LiveLab lab, List<NodeSpec> nodes, ProgressReporter progress, Duration limit)
             throws InterruptedException {
+        if (dataFrom != null) {
+            new DataSwapAction(lab, progress).run(nodes, session().folder().resolve(dataFrom));
+        }
         if (forceNewCluster) {
             new ForceNewCluster(lab, progress, limit).run(nodes);
         } else {
