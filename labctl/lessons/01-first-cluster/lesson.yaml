@@ -1,5 +1,6 @@
 title: Your first cluster
 goal: You can start a cluster, write at one of its nodes and read at any other.
+track: Basics
 minutes: 8
 start:
   waiting: { turtle1: {}, turtle2: {}, turtle3: {} }
@@ -12,17 +13,24 @@ steps:
       because: >-
         turtle1 knows that the cluster has three members. A write is committed only when a majority has
         stored it, and one of three is not a majority. That is why the nodes of a new cluster are
-        started together: a script that waits for the first one to be ready waits for ever.
+        started together: a script that waits for the first one to be ready waits for ever. (etcd does
+        not even accept clients before it has reached a majority once.)
     check:
       - once: { running: 1 }
         else: Exactly one turtle should run. `labctl start turtle1` starts it, `labctl stop turtle2 turtle3` stops others.
-      - once: { write: not ok, running: 1 }
-        else: No write was attempted with one turtle running. Run `labctl ctl put greeting hello`.
+      - once: { request: write, result: not ok, running: 1 }
+        engine: turtled
+        else: No write has reached the one running turtle. Run `labctl ctl put greeting hello`.
     hints:
       - Type the two commands of the step, one after the other. The second one takes five seconds, and its error is what you are meant to see.
     solve:
       - labctl start turtle1
       - fails: labctl ctl --command-timeout 2s put greeting hello
+    alternative:
+      - labctl start turtle3
+      - fails: etcdctl --endpoints {turtle3} put hello world
+    wrong:
+      - fails: etcdctl --command-timeout 1s put greeting hello
   - name: together
     predict:
       ask: Which turtle will lead?
@@ -31,16 +39,25 @@ steps:
       because: >-
         Each turtle waits a random time for a leader, its election timeout. Then it becomes a candidate
         and requests votes. The first candidate usually wins. No setting names a leader.
+    question: { ask: "Which member leads?" }
     check:
       - now: { healthy: 3 }
         else: Not all three are healthy. `labctl start` starts those that do not run.
-      - once: { ran: status, healthy: 3 }
-        else: All three are healthy. See who leads with `labctl status`.
+      - once: { answered: "{leader.name}", leader: any }
+        else: Name the leader. `labctl status` shows the role of each member.
     hints:
       - Without a name, `labctl start` starts every turtle.
     solve:
       - labctl start
       - labctl status
+      - answer: "{leader.name}"
+    alternative:
+      - labctl up
+      - etcdctl endpoint status -w table
+      - answer: "{leader.name}"
+    wrong:
+      - labctl start
+      - answer: "{follower.name}"
   - name: anywhere
     predict:
       ask: You write at turtle1 and read at turtle3 at once. What do you get?
@@ -51,15 +68,21 @@ steps:
         responds. This is called ReadIndex. So the cluster behaves as if there were one copy of the
         data.
     check:
-      - once: { write: ok, key: greeting, at: turtle1 }
-        else: greeting was not written at turtle1. Name it with `--endpoints {turtle1}`.
-      - later: { read: greeting, exit: 0, at: not turtle1 }
+      - once: { request: put, result: ok, key: greeting, at: turtle1 }
+        else: turtle1 has not served a write of greeting. Name it with `--endpoints {turtle1}`.
+      - later: { request: get, result: ok, key: greeting, at: not turtle1 }
         else: greeting is written. Now read it at another turtle, such as {turtle3}.
     hints:
       - "`--endpoints` selects the turtle. Without it, `labctl ctl` uses any of them."
     solve:
       - labctl ctl --endpoints {turtle1} put greeting hello
       - labctl ctl --endpoints {turtle3} get greeting
+    alternative:
+      - etcdctl --endpoints {turtle1} put greeting hi
+      - etcdctl --endpoints {turtle2} get "" --prefix
+    wrong:
+      - etcdctl --endpoints {turtle1} put greeting hello
+      - etcdctl --endpoints {turtle1} get greeting
   - name: overnight
     predict:
       ask: All three stop, and start again. Is greeting still there?
@@ -69,10 +92,10 @@ steps:
         A majority had the write on disk before you read OK. A restarted turtle recovers its data from
         its write-ahead log (WAL). The initial member list is used only at the first start.
     check:
-      - once: { running: 0 }
-        else: The three have not all been stopped yet.
-      - later: { read: greeting, exit: 0, key: greeting }
-        else: Start them again, and read greeting.
+      - now: { restarted: 3 }
+        else: Stop all three, and start them again.
+      - once: { request: get, result: ok, key: greeting, restarted: 3 }
+        else: Read greeting, now that all three have restarted.
     hints:
       - "`labctl stop` keeps the data. `labctl down` would delete it."
     solve:
@@ -80,6 +103,12 @@ steps:
       - labctl stop
       - labctl start
       - labctl ctl get greeting
+    alternative:
+      - labctl restart
+      - etcdctl get greeting
+    wrong:
+      - labctl restart {follower.name}
+      - etcdctl get greeting
 why: >-
   Raft replicates one log to all members, and commits an entry once a majority has stored it. Outside
   lessons, `labctl up` creates and starts such a cluster.

@@ -1,5 +1,6 @@
 title: How many may fail?
 goal: You can say how many members of a cluster may fail, before they do.
+track: Basics
 minutes: 8
 after: first-cluster
 start: { nodes: 5, leader: turtle1, keys: { greeting: hello } }
@@ -13,9 +14,9 @@ steps:
         Three of five are a majority. They detect that the leader is gone, and elect a new one. That is
         why five is a good size: one member can fail while another is down for maintenance.
     check:
-      - once: { running: 3 }
-        else: Kill two turtles, so that three are left.
-      - once: { write: ok, running: 3 }
+      - once: { running: 3, leader: other }
+        else: Kill the leader and one follower, so that three are left and elect a new leader.
+      - once: { request: write, result: ok, running: 3, leader: other }
         else: No write has succeeded with three turtles. Try `labctl ctl put greeting again`.
     hints:
       - A write during the election may fail. Retry it.
@@ -23,6 +24,14 @@ steps:
       - labctl kill turtle1 turtle2
       - until: { healthy: 3 }
       - labctl ctl put greeting again
+    alternative:
+      - labctl stop turtle2 turtle1
+      - until: { healthy: 3 }
+      - etcdctl --endpoints {turtle5} put greeting again
+    wrong:
+      - labctl kill turtle2 turtle3
+      - etcdctl --endpoints {turtle1} put greeting again
+    undo: [labctl start turtle3]
   - name: three-down
     predict:
       ask: Two turtles are left, each with a full copy of the data. What still works?
@@ -34,10 +43,10 @@ steps:
     check:
       - once: { running: 2 }
         else: Kill one more, so that two are left.
-      - once: { write: not ok, running: 2 }
-        else: Try a write while two are left, with `labctl ctl put`.
-      - once: { read: greeting, exit: not 0, running: 2 }
-        else: Try to read greeting, too.
+      - once: { request: write, result: not ok, running: 2 }
+        else: Send a write to one of the two that are left.
+      - once: { request: get, key: greeting, result: not ok, running: 2 }
+        else: Try to read greeting there, too.
     hints:
       - Both commands wait five seconds before they time out.
     solve:
@@ -45,14 +54,26 @@ steps:
       - labctl kill turtle3
       - fails: labctl ctl --command-timeout 2s put other value
       - fails: labctl ctl --command-timeout 2s get greeting
+    alternative:
+      - labctl stop turtle3
+      - fails: etcdctl --endpoints {turtle4} --command-timeout 2s del other
+      - fails: etcdctl --endpoints {turtle5} --command-timeout 2s get g --prefix
+    wrong:                           # fails for another reason: this endpoint is down
+      - labctl kill turtle3
+      - fails: etcdctl --endpoints {turtle3} --command-timeout 1s put other value
+      - fails: etcdctl --endpoints {turtle3} --command-timeout 1s get greeting
   - name: old-news
     check:
-      - once: { read: greeting, serializable: true, exit: 0, running: at most 2 }
+      - once: { request: get, key: greeting, serializable: true, result: ok, running: at most 2 }
         else: Run a serializable read of greeting while two turtles are left.
     hints:
       - "`labctl ctl get greeting --consistency=s`"
     solve:
       - labctl ctl get greeting --consistency=s
+    alternative:
+      - etcdctl --endpoints {turtle4} get "" --from-key --consistency s -w json
+    wrong:
+      - fails: etcdctl --endpoints {turtle4} --command-timeout 1s get greeting --consistency l
   - name: one-back
     predict:
       ask: How many of the three must come back before you can write?
@@ -64,13 +85,18 @@ steps:
     check:
       - now: { healthy: at least 3 }
         else: Fewer than three turtles are healthy. Start a stopped one.
-      - once: { write: ok }
+      - once: { request: write, result: ok }
         else: The cluster is back. Confirm it with a write.
     hints:
       - "`labctl status` shows which ones are stopped."
     solve:
       - labctl start turtle2
       - labctl ctl put greeting back
+    alternative:
+      - labctl start turtle3
+      - etcdctl --endpoints {turtle3} put greeting back
+    wrong:
+      - fails: etcdctl --endpoints {turtle4} --command-timeout 1s put greeting back
 why: >-
   A quorum is more than half of the members, whether they run or not. Three members tolerate one
   failure, five tolerate two. Four tolerate only one, so clusters have odd sizes.

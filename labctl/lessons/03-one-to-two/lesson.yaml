@@ -1,5 +1,7 @@
 title: The hole between one and two
 goal: You can grow a cluster without downtime.
+track: Cluster formation
+needs: [local]
 minutes: 8
 after: quorum
 start:
@@ -20,15 +22,23 @@ steps:
         and only one runs. You cannot even undo the addition, because a membership change also needs a
         quorum.
     check:
-      - once: { members: 2 }
-        else: The cluster does not know of turtle2 yet. Add it with `labctl ctl member add`.
-      - once: { write: not ok, members: 2, running: 1 }
+      - once: { voters: 2 }
+        else: turtle2 is not a voting member yet. Add it with `member add`.
+      - once: { request: write, result: not ok, voters: 2, running: 1 }
         else: Try a write while turtle2 is a member and does not run. If you have started it, `labctl stop turtle2`.
+      - never: { voters: 2, node: turtle2, is: not member }
+        else: The new member's peer URL is not {turtle2.peer}. It can never connect, and removing it needs its vote.
     hints:
       - "`labctl ctl member add turtle2 --peer-urls {turtle2.peer}`, then `labctl ctl put two dos`"
     solve:
       - labctl ctl member add turtle2 --peer-urls {turtle2.peer}
       - fails: labctl ctl --command-timeout 2s put two dos
+    alternative:
+      - etcdctl --endpoints {turtle1} member add second --peer-urls={turtle2.peer}
+      - fails: etcdctl --endpoints {turtle1} --command-timeout 2s put two dos
+    wrong:                           # the client port instead of the peer port
+      - etcdctl --endpoints {turtle1} member add turtle2 --peer-urls={turtle2}
+      - fails: etcdctl --endpoints {turtle1} --command-timeout 1s put two dos
   - name: arrive
     predict:
       ask: Both run. How many of the two may fail now?
@@ -38,13 +48,18 @@ steps:
     check:
       - now: { voters: 2, healthy: 2 }
         else: turtle2 is not healthy yet. Start it.
-      - once: { write: ok }
+      - once: { request: write, result: ok }
         else: Both run. See that a write succeeds again.
     hints:
       - "`labctl start turtle2`"
     solve:
       - labctl start turtle2
       - labctl ctl put two dos
+    alternative:
+      - labctl start
+      - etcdctl --endpoints {turtle2} put two dos
+    wrong:
+      - fails: etcdctl --endpoints {turtle1} --command-timeout 1s put two dos
   - name: learner
     predict:
       ask: A learner is added and never starts. What does that cost the cluster?
@@ -54,13 +69,18 @@ steps:
     check:
       - now: { voters: 3, healthy: 3 }
         else: There are not three healthy voters yet. `labctl add turtle3` adds the third.
-      - once: { read: one, answer: uno, at: turtle3 }
+      - once: { request: get, key: one, result: ok, at: turtle3 }
         else: Read the key one at turtle3.
     hints:
       - "`labctl add turtle3` prints the address of turtle3. Give that to `--endpoints`."
     solve:
       - labctl add turtle3
       - labctl ctl --endpoints {turtle3} get one
+    alternative:
+      - labctl add
+      - etcdctl --endpoints {turtle3} get one --print-value-only
+    wrong:
+      - etcdctl --endpoints {turtle2} get one
 why: >-
   A membership change alters the quorum immediately. Add one member at a time, as a learner first, and
   end with an odd number. `labctl compare add` compares both methods.

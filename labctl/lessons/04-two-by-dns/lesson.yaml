@@ -1,5 +1,7 @@
 title: Two clusters under one name
 goal: You can bootstrap a cluster from DNS in the right order, and tell when that went wrong.
+track: Cluster formation
+needs: [turtled, local]
 minutes: 10
 after: one-to-two
 start:
@@ -21,6 +23,10 @@ steps:
       - "`labctl dns-cluster create --one-by-one`"
     solve:
       - labctl dns-cluster create --one-by-one
+    alternative:
+      - labctl dns-cluster create --size 3 --ttl 1 --one-by-one
+    wrong: [labctl dns-cluster create --size 1]
+    undo: [labctl dns-cluster destroy]
   - name: diagnose
     predict:
       ask: Will the first node accept a write?
@@ -29,16 +35,24 @@ steps:
       because: >-
         It is a healthy cluster of one. That makes a split bootstrap easy to miss: a quick test passes,
         but the data has one replica instead of three.
+    question: { ask: "How many different cluster IDs do the nodes have?", choices: ["1", "2", "3"] }
     check:
-      - once: { write: ok, clusters: at least 2 }
-        else: No write has succeeded yet. Send one to the first node, at the address in the text.
-      - once: { ran: dns check, said: split bootstrap }
-        else: Let `labctl dns check` compare DNS with the nodes behind it.
+      - once: { key: greeting, clusters: at least 2 }
+        else: Write greeting at the first node, at the address in the text.
+      - once: { answered: "{clusters}" }
+        else: Count the cluster IDs. `labctl dns check` compares DNS with the nodes behind it.
     hints:
       - "`labctl status` shows one leader and two nodes that wait for ever. `labctl doctor` finds the cause, too."
     solve:
       - labctl ctl --endpoints {leader} put greeting hello
       - fails: labctl dns check
+      - answer: "{clusters}"
+    alternative:
+      - etcdctl --endpoints {leader} put greeting hi
+      - answer: "{clusters}"
+    wrong:
+      - etcdctl --endpoints {leader} put greeting hi
+      - answer: "1"
   - name: in-order
     predict:
       ask: All records are right by now. Would a restart of the three fix the cluster?
@@ -50,14 +64,17 @@ steps:
     check:
       - now: { clusters: 1, members: 3, healthy: 3 }
         else: There is no single cluster of three healthy members yet. Destroy the old nodes, then create new ones.
-      - once: { ran: dns check, exit: 0 }
-        else: It looks good. Let `labctl dns check` confirm it.
     hints:
       - Without `--one-by-one`, `create` does things in the right order.
     solve:
       - labctl dns-cluster destroy
       - labctl dns-cluster create
       - labctl dns check
+    alternative:
+      - labctl dns-cluster destroy
+      - labctl dns-cluster create --size 3 --ttl 1
+    wrong:
+      - fails: labctl restart --timeout 5
 why: >-
   DNS keeps the member list in one place, for nodes and clients. It must be complete before any node
   reads it: publish all records, wait until every node sees them, then start all nodes.

@@ -1,5 +1,6 @@
 title: The same name, an empty disk
 goal: You can bring back a member that has lost its disk, and choose among prepare, add, replace and prune.
+track: Cluster formation
 minutes: 10
 after: the-fourth
 start:
@@ -17,12 +18,18 @@ steps:
         Raft requires a member to keep its term, vote and log on disk. Without them it could vote twice
         in one election, or help to elect a leader that lacks your data.
     check:
-      - once: { ran: start, said: already been bootstrapped }
+      - once: { node: turtle3, logged: already been bootstrapped }
         else: turtle3 has not tried to start as it is.
+      - never: { node: turtle3, is: not member, leader: any }
+        else: turtle3 was removed, but the next step needs its old member entry.
     hints:
       - "`labctl start turtle3`"
     solve:
       - fails: labctl start turtle3
+    alternative:
+      - fails: labctl start
+    wrong:
+      - etcdctl --endpoints {turtle1} member remove {turtle3.id}
   - name: four-ways
     predict:
       ask: The cluster may have three members, and lists three. Which strategy is made for turtle3?
@@ -32,15 +39,12 @@ steps:
         It removes only the node's old member entry. prune also works, but would also remove every other
         member that seems dead. add removes nothing, so the cluster stays full. prepare finds no entry
         that was added in advance.
+    question:
+      ask: Which member ID would the strategy replace remove?
+      choices: ["{turtle2.id}", "{turtle3.id}", "{turtle1.id}", none]
     check:
-      - once: { ran: join --join-strategy prepare }
-        else: You have not asked what prepare would do.
-      - once: { ran: join --join-strategy add }
-        else: You have not asked what add would do.
-      - once: { ran: join --join-strategy replace, exit: 0 }
-        else: You have not seen a plan of replace yet.
-      - once: { ran: join --join-strategy prune }
-        else: You have not asked what prune would do.
+      - once: { answered: "{turtle3.id}" }
+        else: Name the ID that the plan of replace removes.
     hints:
       - Type the long command four times, and change only its last word. The arrow-up key brings it back.
     solve:
@@ -48,6 +52,11 @@ steps:
       - fails: labctl join --dry-run --explain --dead-after 1s --cluster-size 3 --name turtle3 --seeds {turtle1} --initial-advertise-peer-urls {turtle3.peer} --join-strategy add
       - labctl join --dry-run --explain --dead-after 1s --cluster-size 3 --name turtle3 --seeds {turtle1} --initial-advertise-peer-urls {turtle3.peer} --join-strategy replace
       - labctl join --dry-run --explain --dead-after 1s --cluster-size 3 --name turtle3 --seeds {turtle1} --initial-advertise-peer-urls {turtle3.peer} --join-strategy prune
+      - answer: "{turtle3.id}"
+    alternative:
+      - etcdctl --endpoints {turtle1} member list
+      - answer: "{turtle3.id}"
+    wrong: [answer: none]
   - name: new-life
     predict:
       ask: Will turtle3 have its old member ID afterwards?
@@ -65,6 +74,11 @@ steps:
       - labctl ctl member list
       - labctl replace turtle3
       - labctl ctl member list
+    alternative:
+      - etcdctl --endpoints {turtle1} member remove {turtle3.id}
+      - labctl replace turtle3
+    wrong:
+      - etcdctl --endpoints {turtle1} member update {turtle3.id} --peer-urls {turtle3.peer}
 why: >-
   A member's identity is in its data directory, not in its name or address. Keep that directory on a
   persistent volume. If it is lost, remove the old member first, then add a new one.

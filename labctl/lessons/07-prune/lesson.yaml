@@ -1,5 +1,7 @@
 title: Dead, or only out of reach?
 goal: You can tell a dead member from one that you cannot reach, before you remove it.
+track: Cluster formation
+needs: [turtled, local]
 minutes: 10
 after: empty-disk
 start:
@@ -22,14 +24,18 @@ steps:
         It asks the other members, and they are connected to both. A tool that relied only on its own
         probes would remove healthy members because of one bad firewall rule.
     check:
-      - once: { ran: start, exit: not 0, said: full, fault: partition }
+      - once: { node: turtle6, logged: full, cut-links: at least 1 }
         else: turtle6 has not tried to join behind its firewall. Start it.
       - never: { members: at most 4, leader: any }
-        else: A healthy member was removed. `labctl lesson reset` brings it back.
+        else: A healthy member was removed.
     hints:
       - "`labctl start turtle6` takes some seconds, and then prints the end of turtle6's log."
     solve:
       - fails: labctl start turtle6
+    alternative:
+      - fails: labctl restart turtle6
+    wrong:
+      - etcdctl --endpoints {turtle1} member remove {turtle5.id}
   - name: second-opinion
     predict:
       ask: A key is written while the two seem dead. When do they get it?
@@ -39,14 +45,14 @@ steps:
         They never lost their leader. Only you and turtle6 were blocked, and from there a network
         partition looks the same as a crash.
     check:
-      - once: { ran: status, fault: partition }
-        else: See what `labctl status` reports for the two while the firewall is there.
-      - once: { write: ok, fault: partition }
-        else: Write a key at turtle1 while the firewall is there.
-      - now: { fault: none }
+      - now: { key: note }
+        else: Write the key note at turtle1.
+      - now: { cut-links: none }
         else: The firewall is still there. `labctl fault heal --all` takes it away.
       - now: { members: 5, healthy: 5 }
-        else: The five old members should be healthy, and no other. If `labctl status` shows something else, `labctl lesson reset` begins again.
+        else: The five old members should be healthy.
+      - never: { members: at most 4, leader: any }
+        else: A healthy member was removed.
     hints:
       - The log of a turtle says so when it loses its leader. Look into `labctl logs turtle4`.
     solve:
@@ -54,6 +60,11 @@ steps:
       - labctl ctl --endpoints {turtle1} put note firewall
       - labctl logs turtle4 --tail 5
       - labctl fault heal --all
+    alternative:
+      - etcdctl --endpoints {turtle2} put note firewall
+      - labctl fault heal 1
+    wrong:
+      - fails: etcdctl --endpoints {turtle4} --command-timeout 1s get note
   - name: really-dead
     predict:
       ask: turtle5 is really dead. In which order does turtle6 change the membership?
@@ -76,6 +87,12 @@ steps:
       - labctl start turtle6
       - until: { node: turtle6, is: voter }
       - labctl logs turtle6 --tail 25
+    alternative:
+      - labctl stop turtle5
+      - etcdctl --endpoints {turtle1} member remove {turtle5.id}
+      - labctl start turtle6
+    wrong:
+      - fails: labctl start turtle6
 why: >-
   Failure detection by timeout cannot tell a crash from a partition. Removal is permanent, so ask the
   other members, wait long enough, and check the quorum before each step.

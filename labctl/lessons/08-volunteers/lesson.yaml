@@ -1,5 +1,7 @@
 title: A cluster that keeps its own size
 goal: You can let a cluster choose, replace and remove its members by itself.
+track: Cluster formation
+needs: [turtled, local]
 minutes: 12
 after: prune
 start:
@@ -30,14 +32,15 @@ steps:
         else: turtle3 still runs. Kill it.
       - now: { node: turtle3, is: not member, voters: 3, healthy: 3 }
         else: turtle3 has not been replaced yet. Give it ten seconds, and watch `labctl auto status`.
-      - once: { ran: auto history }
-        else: The cluster has repaired itself. Read how, with `labctl auto history`.
     hints:
       - A host counts as gone after five seconds without contact. `labctl auto explain` says what the leader waits for.
     solve:
       - labctl kill turtle3
       - until: { node: turtle3, is: not member, voters: 3, healthy: 3 }
       - labctl auto history
+    alternative: [labctl stop turtle3]
+    wrong: [labctl auto pause]
+    undo: [labctl auto resume]
   - name: five
     predict:
       ask: You ask for five members, and four hosts are alive. What does the leader do?
@@ -45,10 +48,8 @@ steps:
       right: it takes four and waits for a fifth
       because: The size is desired state. The leader keeps comparing it with the actual membership, and makes one safe change at a time. This is called reconciliation.
     check:
-      - once: { ran: auto size 5, exit: 0 }
-        else: Ask for five members with `labctl auto size 5`.
       - now: { voters: 5, healthy: 5 }
-        else: There are not five healthy voters. Is turtle3 running again? `labctl auto explain` says what the leader waits for.
+        else: There are not five healthy voters. Is the size 5, and turtle3 running again? `labctl auto explain` says what the leader waits for.
     hints:
       - "`labctl start turtle3` brings the fifth host back. It volunteers like any new host."
     solve:
@@ -56,23 +57,39 @@ steps:
       - until: { voters: 4 }
       - labctl auto explain
       - labctl start turtle3
+    alternative:
+      - labctl auto size 7
+      - labctl start turtle3
+    wrong:
+      - labctl auto size 5
+      - until: { voters: 4 }
   - name: three
     predict:
       ask: The cluster shrinks to three. What becomes of the two hosts that it removes?
       answers: [they exit, they go on as clients and volunteers]
       right: they go on as clients and volunteers
       because: They stop their server and wait for the next nomination. That is how a hundred hosts share a cluster of five.
+    question: { ask: "What is the value of greeting?", choices: [hello, it is gone] }
     check:
       - now: { members: 3, healthy: 3 }
         else: The cluster is not back at three members. They leave one at a time, some seconds apart.
-      - once: { read: greeting, answer: hello, members: 3 }
-        else: Read greeting, to see that it has survived all these changes.
+      - once: { answered: hello }
+        else: Read greeting, and give its value.
     hints:
       - "`labctl auto size 3`, then `labctl auto status` until it says 3 of 3."
     solve:
       - labctl auto size 3
       - until: { members: 3, healthy: 3 }
       - labctl ctl get greeting
+      - answer: hello
+    alternative:
+      - labctl auto size 3 --endpoints {follower}
+      - until: { members: 3, healthy: 3 }
+      - etcdctl --endpoints {leader} get greeting
+      - answer: hello
+    wrong:
+      - labctl auto size 4
+      - answer: hello
 why: >-
   Hosts volunteer and the leader nominates, both through the Raft log. Choose the size with care: at a
   size of 1 the only member has all the data, and when it dies no leader is left to nominate a

@@ -1,5 +1,6 @@
 title: The turtle that cannot hear
 goal: You can recognize a one-way partition, and say what pre-vote is for.
+track: Failures and consistency
 minutes: 10
 after: lonely-leader
 start: { engine: etcd, nodes: 3, leader: turtle1 }
@@ -14,9 +15,9 @@ steps:
         retries, so its term keeps rising. The others ignore it while they receive the leader's
         heartbeats.
     check:
-      - now: { fault: isolate turtle3 --one-way in }
-        else: turtle3 still receives messages.
-      - once: { ran: logs, said: became candidate, node: turtle3, is: not healthy }
+      - now: { node: turtle3, is: cut-in }
+        else: turtle3 should send messages, but receive none.
+      - once: { node: turtle3, logged: became candidate, is: cut-in }
         else: Wait some seconds, then read what turtle3 is doing, with `labctl logs turtle3 --tail 10`.
     hints:
       - Look for lines with "became candidate at term". `labctl status` does not show that term, since etcd reports the term of its last entry there.
@@ -24,6 +25,10 @@ steps:
       - labctl fault add isolate turtle3 --one-way in
       - until: { node: turtle3, is: not healthy }
       - labctl logs turtle3 --tail 10
+    alternative:
+      - labctl fault add partition turtle1,turtle2 / turtle3 --one-way out
+    wrong: [labctl fault add isolate turtle3 --one-way out]
+    undo: [labctl fault heal --all]
   - name: repair
     predict:
       ask: The partition is healed. What happens to the leader, which has worked well all along?
@@ -34,7 +39,7 @@ steps:
         step down. Writes stop until the election is over. The same turtle may well win it, but the
         repair has caused the outage.
     check:
-      - now: { fault: none }
+      - now: { cut-links: none }
         else: turtle3 is still partitioned.
       - now: { healthy: 3, term: higher }
         else: There has been no election yet. Give it a few seconds.
@@ -42,6 +47,9 @@ steps:
       - Compare the column TERM before and after `labctl fault heal --all`.
     solve:
       - labctl fault heal --all
+    alternative: [labctl fault heal 2]
+    wrong:
+      - etcdctl --endpoints {turtle1} move-leader {turtle2.id}
   - name: ask-first
     start: { nodes: 3, leader: turtle1 }
     predict:
@@ -52,9 +60,9 @@ steps:
         turtle3 keeps starting pre-votes, and never receives a grant. So its term stays as it was, and
         it comes back as a plain follower.
     check:
-      - once: { fault: isolate turtle3 --one-way in, node: turtle3, is: not healthy }
-        else: turtle3 has not been seen without a leader. Inject the fault, wait some seconds, and run `labctl status`.
-      - now: { fault: none, healthy: 3 }
+      - once: { node: turtle3, is: cut-in, healthy: 2 }
+        else: turtle3 has not been seen without a leader. Inject the fault, wait some seconds, and check again.
+      - now: { cut-links: none, healthy: 3 }
         else: turtle3 is not back yet. Heal the fault.
       - now: { term: same }
         else: There was an election, which this fault does not cause. Was a turtle killed, or the machine very busy? `labctl lesson next` continues anyway.
@@ -64,6 +72,13 @@ steps:
       - labctl fault add isolate turtle3 --one-way in
       - until: { node: turtle3, is: not healthy }
       - labctl fault heal --all
+    alternative:
+      - labctl fault add partition turtle3 / rest --one-way in
+      - until: { node: turtle3, is: not healthy }
+      - labctl fault heal --all
+    wrong:
+      - labctl pause turtle3
+      - labctl resume turtle3
 why: >-
   Links can fail in one direction only, and a member that comes back can do more harm than one that is
   away. Pre-vote keeps it from disrupting a healthy leader. turtled always uses pre-vote, and etcd does

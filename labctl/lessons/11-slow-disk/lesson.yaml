@@ -1,5 +1,7 @@
 title: The disk that everybody waits for
 goal: You can say when a slow disk slows a cluster down, and why it stays unnoticed until then.
+track: Failures and consistency
+needs: [turtled]
 minutes: 10
 after: deaf-turtle
 start:
@@ -14,17 +16,24 @@ steps:
       right: no longer
       because: The leader waits for the fastest majority, not for all. Three fast disks are enough, and the slow ones catch up later.
     check:
-      - now: { faults: 2, fault: disk-slow turtle4 }
-        else: The disks of turtle4 and turtle5 should be slow, and no other.
-      - once: { write: ok, faults: 2 }
+      - now: { slow-disks: 2 }
+        else: Exactly two disks should be slow.
+      - once: { request: write, result: ok, slow-disks: 2 }
         else: Time a write while two disks are slow.
       - now: { write-ms: at most 400 }
-        else: The lesson's own write was slow. If your machine is busy, check again.
+        else: The lesson's own write was slow. Keep the leader's disk fast; if your machine is busy, check again.
     hints:
       - "`time` prints how long a command took. Most of that is the start of the client, so compare the numbers with each other."
     solve:
       - labctl fault add disk-slow turtle4 500ms
       - labctl ctl --endpoints {turtle1} put greeting hello
+    alternative:
+      - labctl fault heal --all
+      - labctl fault add disk-slow turtle4,turtle5 500ms
+      - time etcdctl --endpoints {turtle1} put greeting hello
+    wrong:                           # the disk that is slow already
+      - labctl fault add disk-slow turtle5 500ms
+      - etcdctl --endpoints {turtle1} put greeting hello
   - name: third
     predict:
       ask: And with a third slow disk?
@@ -34,15 +43,22 @@ steps:
         Now every majority has a slow disk in it. A cluster has the write latency of its median member.
         The first two slow disks only used up the margin.
     check:
-      - now: { faults: 3, write-ms: at least 450 }
-        else: Writes are still quick. Three disks should be slow.
-      - once: { write: ok, faults: 3 }
+      - now: { slow-disks: 3, write-ms: at least 450 }
+        else: Three disks should be half a second slower.
+      - once: { request: write, result: ok, slow-disks: 3 }
         else: Time a write while three disks are slow.
     hints:
       - "`labctl fault add disk-slow turtle3 500ms`"
     solve:
       - labctl fault add disk-slow turtle3 500ms
       - labctl ctl --endpoints {turtle1} put greeting slowly
+    alternative:
+      - labctl fault add disk-slow turtle2 600ms
+      - etcdctl --endpoints {turtle1} put greeting slowly
+    wrong:
+      - labctl fault add delay turtle3 100ms
+      - etcdctl --endpoints {turtle1} put greeting slowly
+    undo: [labctl fault heal delay turtle3]
   - name: one-spare
     predict:
       ask: You have one new disk. Which of the three slow ones must you replace?
@@ -50,26 +66,32 @@ steps:
       right: any of them
       because: The last one only made the trouble visible. Any third fast disk makes a fast majority again.
     check:
-      - now: { faults: at most 2, write-ms: at most 400 }
+      - now: { slow-disks: at most 2, write-ms: at most 400 }
         else: Writes are still slow. Heal one of the faults.
-      - once: { write: ok, faults: at most 2 }
+      - once: { request: write, result: ok, slow-disks: at most 2 }
         else: Time a write again.
     hints:
       - "`labctl fault heal 1` heals the oldest fault."
     solve:
       - labctl fault heal 1
       - labctl ctl --endpoints {turtle1} put greeting quickly
+    alternative:
+      - labctl fault heal disk-slow turtle2
+      - etcdctl --endpoints {turtle1} put greeting quickly
+    wrong:
+      - etcdctl --endpoints {turtle3} put greeting elsewhere
   - name: the-leader
     predict:
-      ask: Only the leader's disk is slow. Does it lose leadership?
+      ask: Only the leader's disk is half a second slower. Does it lose leadership?
       answers: ["yes", "no"]
       right: "no"
       because: >-
-        turtled sends heartbeats while it waits for the disk, so no follower times out. It steps down
-        only when an fsync takes longer than the election timeout, 1 s. Below that, use `move-leader`.
+        Half a second is less than the election timeout, 1 s, so no follower times out. A longer fsync
+        does cost the leadership, and is a common cause of elections in production: etcd sends no
+        heartbeats while it waits for the disk, and turtled steps down. Below that, use `move-leader`.
     check:
-      - once: { write: ok, fault: disk-slow turtle1, faults: 1, leader: turtle1 }
-        else: Time a write while turtle1 leads, and its disk is the only slow one.
+      - once: { request: write, result: ok, node: turtle1, is: slow, slow-disks: 1 }
+        else: Time a write while the disk of turtle1 is the only slow one.
       - now: { leader: not turtle1, write-ms: at most 400 }
         else: Transfer leadership to a turtle with a fast disk, using `move-leader`.
     hints:
@@ -79,6 +101,14 @@ steps:
       - labctl fault add disk-slow turtle1 500ms
       - labctl ctl --endpoints {turtle1} put greeting patiently
       - labctl ctl --endpoints {turtle1} move-leader {turtle2.id}
+    alternative:
+      - labctl fault heal --all
+      - labctl fault add disk-slow leader 400ms
+      - etcdctl --endpoints {turtle1} put greeting patiently
+      - etcdctl --endpoints {turtle1} move-leader {turtle4.id}
+    wrong:
+      - labctl fault add disk-slow turtle1 100ms
+      - etcdctl --endpoints {turtle1} put greeting patiently
 why: >-
   A majority hides slow members as it hides dead ones, until there is one too many. So monitor the fsync
   latency of each member, not only the latency that clients see.

@@ -1,5 +1,6 @@
 title: The last survivor
 goal: You can bring a cluster back from one survivor, and say what that may cost.
+track: Failures and consistency
 minutes: 10
 after: slow-disk
 start:
@@ -10,10 +11,7 @@ start:
     - until: { logs: equal }
     - labctl fault add isolate turtle3
     - labctl ctl --endpoints {turtle1} put last acknowledged
-    - labctl kill turtle3
     - labctl fault add wipe turtle1,turtle2 --force
-    - labctl fault heal 1
-    - labctl start turtle3
 steps:
   - name: stuck
     predict:
@@ -22,12 +20,16 @@ steps:
       right: "no"
       because: A membership change goes through the Raft log, so it needs the lost quorum. Otherwise any partitioned minority could declare itself the cluster.
     check:
-      - once: { ran: ctl member remove, exit: not 0 }
-        else: Try to remove one of the lost members.
+      - once: { request: member remove, at: turtle3, members: 3 }
+        else: turtle3 has not been asked to remove a member. `member remove` takes an ID, not a name.
     hints:
       - "`labctl ctl --endpoints {turtle3} member remove {turtle1.id}`"
     solve:
       - fails: labctl ctl --endpoints {turtle3} --command-timeout 2s member remove {turtle1.id}
+    alternative:
+      - fails: etcdctl --endpoints {turtle3} --command-timeout 2s member remove {turtle2.id}
+    wrong:
+      - fails: etcdctl --endpoints {turtle3} member remove turtle1
   - name: force
     predict:
       ask: The keys before and last were both acknowledged. Will both be there?
@@ -40,9 +42,9 @@ steps:
     check:
       - now: { voters: 1, healthy: 1 }
         else: turtle3 is not a single-member cluster yet. Stop it, and start it with `--force-new-cluster`.
-      - once: { read: before, answer: safe, voters: 1 }
+      - once: { request: get, key: before, result: ok, voters: 1 }
         else: Read the key before.
-      - once: { read: last, exit: 0, voters: 1 }
+      - once: { request: get, key: last, result: ok, voters: 1 }
         else: Read the key last, too.
     hints:
       - "`get` prints nothing at all for a key that is not there."
@@ -51,7 +53,14 @@ steps:
       - labctl start turtle3 --force-new-cluster
       - labctl ctl get before
       - labctl ctl get last
+    alternative:
+      - labctl kill turtle3
+      - labctl start turtle3 --force-new-cluster
+      - etcdctl --endpoints {turtle3} get "" --prefix
+    wrong:
+      - etcdctl --endpoints {turtle3} get "" --prefix --consistency s
   - name: grow
+    before: [labctl fault heal 1]
     check:
       - now: { voters: 3, healthy: 3, clusters: 1 }
         else: There are not three healthy voters yet. Replace turtle1, then turtle2.
@@ -62,8 +71,16 @@ steps:
     solve:
       - labctl replace turtle1
       - labctl replace turtle2
+    alternative:
+      - labctl replace turtle2
+      - labctl add turtle4
+    wrong:
+      - etcdctl --endpoints {turtle3} member add turtle1 --learner --peer-urls {turtle1.peer}
+    undo:
+      - etcdctl --endpoints {turtle3} member remove {turtle1.id}
 why: >-
   `--force-new-cluster` bypasses the quorum, and with it Raft's guarantee that committed writes are
   durable. Use it only when the others are lost permanently, on the survivor with the newest data, and
   once. Never let the lost members come back with their old disks: you would have two diverging
-  clusters, a split brain.
+  clusters, a split brain. The other way out is `etcdutl snapshot restore`, from a backup or, with etcd,
+  from the survivor's own `member/snap/db`.

@@ -1,29 +1,34 @@
 title: The lock that protected nothing
 goal: You can protect writes with a lock and a fencing token.
+track: Failures and consistency
 minutes: 15
 after: verdict
 learn:
-  lease: { ran: ctl lease grant, said: "lease {} granted" }
-  revision: { ran: ctl get lock, said: '"ModRevision" : {}' }
+  lease: { lease: longest }
+  revision: { revision-of: lock, when: { key: lock, value: ada } }
 start: { nodes: 3, keys: { balance: 100 } }
 steps:
   - name: take
     check:
-      - once: { ran: ctl lease grant, exit: 0 }
-        else: Ada has no lease yet.
-      - later: { ran: ctl txn, said: SUCCESS, key: lock, value: ada }
-        else: Ada has not taken the lock. Put the ID of her lease after `--lease=`.
-      - later: { read: lock, said: ModRevision }
-        else: Read the lock with `-w fields` while Ada holds it. If her lease has expired, begin with a new one.
+      - once: { key: lock, value: ada, leased: true }
+        else: The key lock should have the value ada, and her lease. If the lease has expired, begin with a new one.
+      - once: { request: txn, key: lock, result: ok }
+        else: Take the lock in a transaction. A plain put would overwrite the lock of another holder.
     hints:
       - After `lease grant`, `labctl lesson` shows the commands with the ID of your lease filled in.
       - A transaction has three parts, each ended by an empty line. They are the condition, what to do if it holds, and what to do if not.
     solve:
-      - labctl ctl lease grant 12
+      - labctl ctl lease grant 20
       - run: labctl ctl txn
         input: "create(\"lock\") = \"0\"\n\nput lock ada --lease={lease}\n\n\n"
       - labctl ctl get lock -w fields
       - labctl ctl get balance
+    alternative:
+      - etcdctl lease grant 600
+      - printf 'version("lock") = "0"\n\nput lock ada --lease={lease}\n\n\n' | etcdctl txn
+      - etcdctl get lock -w json
+    wrong: [etcdctl put lock ada]
+    undo: [etcdctl del lock]
   - name: asleep
     predict:
       ask: Ada resumes after her lock has gone to Bob. What becomes of her write?
@@ -36,10 +41,8 @@ steps:
     check:
       - once: { key: lock, value: bob }
         else: Bob does not hold the lock. He gets it when Ada's lease has expired.
-      - later: { write: ok, key: balance, value: 150 }
-        else: Bob has not written his 150.
-      - later: { write: ok, key: balance, value: 70 }
-        else: Now let Ada resume and write her 70.
+      - once: { key: balance, value: 70, previous: 150 }
+        else: Let Bob write his 150, and then Ada her 70.
     hints:
       - Bob's transaction prints FAILURE while Ada's lock is there. `labctl ctl lease timetolive {lease}` says how long that lasts.
     solve:
@@ -48,6 +51,11 @@ steps:
         input: "create(\"lock\") = \"0\"\n\nput lock bob\n\n\n"
       - labctl ctl put balance 150
       - labctl ctl put balance 70
+    alternative:
+      - etcdctl lease revoke {lease}
+      - printf 'version("lock") = "0"\n\nput lock bob\nput balance 150\n\n\n' | etcdctl txn
+      - etcdctl put balance 70
+    wrong: [etcdctl put balance 70]
   - name: fence
     predict:
       ask: Ada writes only if the lock still has her revision. What does the cluster answer?
@@ -59,8 +67,8 @@ steps:
     check:
       - once: { key: balance, value: 150 }
         else: Put Bob's 150 back first.
-      - later: { ran: ctl txn, said: FAILURE, key: balance, value: 150 }
-        else: Let Ada try her write in a transaction that compares the revision of the lock.
+      - once: { request: put, key: balance, guard: "lock = {revision}", result: ok, value: 150 }
+        else: Let Ada write the balance in a transaction that compares the revision of lock with her token, {revision}.
     hints:
       - Ada's revision was {revision}. Bob's lock has a higher one.
     solve:
@@ -68,6 +76,12 @@ steps:
       - run: labctl ctl txn
         input: "mod(\"lock\") = \"{revision}\"\n\nput balance 70\n\n\n"
       - labctl ctl get balance
+    alternative:
+      - etcdctl put balance 150
+      - printf 'create("lock") = "{revision}"\n\nput balance 70\n\nget lock\n\n' | etcdctl txn
+    wrong:                           # also prints FAILURE, but fences nothing
+      - etcdctl put balance 150
+      - printf 'value("nonsense") = "x"\n\nput balance 70\n\n\n' | etcdctl txn
 why: >-
   The holder of a lock can never be sure that it still holds it. So the system that accepts the write
   must check a fencing token. `etcdctl lock` and the client libraries build locks from leases and

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import turtlelab.labctl.cli.support.CliSession;
 import turtlelab.labctl.fault.FaultStore;
@@ -43,11 +44,13 @@ final class CommandRecorder {
             List<String> args,
             ToIntFunction<CliSession> command) {
         var capture = new CommandCapture(folder, redact(args), session.environment());
+        Supplier<Optional<LiveLab>> lab =
+                () -> folder.recorded().map(it -> live(it, folder, session));
         int exit =
                 command.applyAsInt(
-                        session.with(capture.begin(session.streams()), session.terminal())
+                        session.with(capture.begin(session.streams(), lab), session.terminal())
                                 .with(capture.environment()));
-        capture.end(exit, () -> folder.recorded().map(it -> live(it, folder, session)));
+        capture.end(exit, lab);
         return exit;
     }
 

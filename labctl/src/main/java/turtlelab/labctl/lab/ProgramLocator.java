@@ -2,6 +2,7 @@ package turtlelab.labctl.lab;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -131,6 +132,11 @@ public final class ProgramLocator {
                                         (it.contains("/") ? Optional.<Path>empty() : onPath(it))
                                                 .orElse(folder.path().resolveSibling(it)))
                         .orElseGet(this::etcd);
+        return inspect(program);
+    }
+
+    /** The version of this etcd, asked for only once. */
+    public EtcdBinary inspect(Path program) {
         return inspected.computeIfAbsent(program.normalize(), EtcdBinary::inspect);
     }
 
@@ -198,9 +204,28 @@ public final class ProgramLocator {
 
     /** The program of this name on the {@code PATH}. */
     public Optional<Path> onPath(String program) {
-        return path.stream()
-                .map(folder -> folder.resolve(program))
-                .filter(Files::isExecutable)
+        return allOnPath(program).findFirst();
+    }
+
+    /** All programs of this name, in the order of the {@code PATH}. */
+    public Stream<Path> allOnPath(String program) {
+        return path.stream().map(folder -> folder.resolve(program)).filter(Files::isExecutable);
+    }
+
+    /** Whether this is our etcdctl or etcdutl, which the package may link into /usr/bin. */
+    public static boolean isBundled(Path tool) {
+        try {
+            return tool.toRealPath().resolveSibling("").endsWith("labctl/bin");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The tool that restores snapshots for this etcd. Ours makes data dirs for turtled. */
+    public static Optional<Path> restoreToolBeside(Path etcd) {
+        return Stream.of("etcdutl", "etcdctl")
+                .map(etcd::resolveSibling)
+                .filter(it -> Files.isExecutable(it) && !isBundled(it))
                 .findFirst();
     }
 

@@ -27,7 +27,7 @@ public final class CommandCapture {
     static final String READER = "lesson";
 
     /** Set for nested commands, which the learner did not type. */
-    private static final String NESTED = "LABCTL_WITNESSED";
+    static final String NESTED = "LABCTL_WITNESSED";
 
     private static final Set<String> IGNORED = Set.of("lesson", "view", "room", "help");
 
@@ -68,18 +68,21 @@ public final class CommandCapture {
         return marked;
     }
 
-    /** Restarts a service that the command needs; returns the streams for the command. */
-    public StdStreams begin(StdStreams streams) {
+    /** Prepares the lesson for the command, and returns the streams for it. */
+    public StdStreams begin(StdStreams streams, Supplier<Optional<LiveLab>> lab) {
         try {
             var progress = store.progress().filter(it -> it.hasBegun() && !it.isFinished());
+            if (progress.isPresent()) {
+                new ObservationRecorder(store, lab, store.draft().parse()).flush();
+            }
             if (progress.isPresent() && LessonServices.mayBeNeededBy(args.getFirst())) {
                 new LessonServices(folder)
                         .start(store.draft().parse().startOf(progress.get().step()));
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-        } catch (InvalidLessonException _) {
-            return streams; // the lesson's files are damaged; the next check reports it
+        } catch (InvalidLessonException | LabException | UncheckedIOException _) {
+            return streams; // the next check hits the same error and reports it
         }
         return Collections.disjoint(RecordedCommand.beforeKeys(args), INTERACTIVE)
                 ? new StdStreams(streams.in(), tee.wrap(streams.out()), tee.wrap(streams.err()))
@@ -118,7 +121,7 @@ public final class CommandCapture {
                         .observe(lesson, false);
         store.history()
                 .add(
-                        new LessonObservation(
+                        LessonObservation.of(
                                 at,
                                 new RecordedCommand(args, exit, tee.text(), targetNode(state)),
                                 state));

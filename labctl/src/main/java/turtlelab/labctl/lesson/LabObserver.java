@@ -6,9 +6,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.check.CheckKeyword;
-import turtlelab.classroom.lesson.check.Clauses;
 import turtlelab.classroom.lesson.check.ObservedLab;
 import turtlelab.common.base.InParallel;
 import turtlelab.common.client.PeerPortClient;
@@ -26,9 +25,8 @@ import turtlelab.labctl.lab.LiveLab;
  * An observer that probes all nodes of a lab concurrently, collecting only what a lesson's
  * conditions need.
  */
-record LabObserver(LiveLab lab, List<Clauses> conditions) {
+record LabObserver(LiveLab lab, Lesson lesson) {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
-    private static final String PROBE = "lesson-probe";
 
     private record NodeProbe(
             NodeSpec node, Optional<NodeProcess> process, Optional<NodeStatus> status) {
@@ -43,7 +41,8 @@ record LabObserver(LiveLab lab, List<Clauses> conditions) {
                 lab.lab().nodes().stream()
                         .map(it -> node(lab, it, ObservedLab.State.STOPPED, 0))
                         .toList();
-        return new ObservedLab(nodes, "", List.of(), 0, List.of(), Map.of(), ObservedLab.NO_WRITE);
+        return new ObservedLab(
+                nodes, "", List.of(), 0, List.of(), Map.of(), ObservedLab.NO_WRITE, Map.of());
     }
 
     private static ObservedLab.Node node(
@@ -58,39 +57,37 @@ record LabObserver(LiveLab lab, List<Clauses> conditions) {
      * @param measures whether to time a write, if a condition needs that
      */
     ObservedLab observe(boolean measures) throws InterruptedException {
-        var all = InParallel.map(lab.lab().nodes(), this::probe);
+        var collector = new FactCollector(lab, lesson);
+        var all = InParallel.map(lab.lab().nodes(), it -> probe(it, collector));
         var responding = all.stream().filter(it -> it.status().isPresent()).toList();
         var leaders =
                 responding.stream().filter(it -> it.status().orElseThrow().isLeader()).toList();
-        var leader =
-                leaders.stream()
-                        .max(Comparator.comparingLong(NodeProbe::term))
-                        .map(NodeProbe::node);
-        var source = leader.or(() -> responding.stream().map(NodeProbe::node).findFirst());
+        var leading = leaders.stream().max(Comparator.comparingLong(NodeProbe::term));
+        var leader = leading.map(NodeProbe::node);
+        var source = leading.or(() -> responding.stream().findFirst());
+        var keys = source.map(it -> collector.addStore(it.node(), it.status().orElseThrow()));
+        var faults = new FaultStore(lab.faultDaemon()).effective();
+        collector.addFaults(faults);
+        collector.addEnvironment();
         return new ObservedLab(
                 all.stream()
                         .map(it -> node(lab, it.node(), state(it, leaders), it.term()))
                         .toList(),
                 leader.map(NodeSpec::name).orElse(""),
-                source.map(this::members).orElse(List.of()),
-                values(CheckKeyword.CLUSTERS).isEmpty() ? 0 : clusters(all),
-                new FaultStore(lab.faultDaemon())
-                        .effective().faults().stream().map(Fault::words).toList(),
-                source.map(this::keys).orElse(Map.of()),
-                leader.filter(_ -> measures && !values(CheckKeyword.WRITE_MS).isEmpty())
-                        .map(this::writeMillis)
-                        .orElse(ObservedLab.NO_WRITE));
+                source.map(it -> members(it.node())).orElse(List.of()),
+                lesson.checks(CheckKeyword.CLUSTERS) ? clusters(all) : 0,
+                faults.faults().stream().map(Fault::words).toList(),
+                keys.orElse(Map.of()),
+                leader.filter(_ -> measures).map(this::writeMillis).orElse(ObservedLab.NO_WRITE),
+                collector.facts());
     }
 
-    private List<String> values(CheckKeyword word) {
-        return conditions.stream().flatMap(it -> it.get(word).stream()).distinct().toList();
-    }
-
-    private NodeProbe probe(NodeSpec node) {
+    private NodeProbe probe(NodeSpec node, FactCollector collector) {
         var process = lab.process(node);
         var status =
                 process.filter(it -> !it.paused())
                         .flatMap(_ -> lab.client(node).status().toOptional());
+        collector.addNode(node, process, status);
         return new NodeProbe(node, process, status);
     }
 
@@ -151,23 +148,10 @@ record LabObserver(LiveLab lab, List<Clauses> conditions) {
         return new PeerPortClient(url, TIMEOUT, lab.tls(CertSubject.LABCTL_PEER));
     }
 
-    /** As this node has them: a look must not wait for a quorum. */
-    private Map<String, String> keys(NodeSpec source) {
-        var client = new KeyValueClient(lab.client(source));
-        var keys = new TreeMap<String, String>();
-        for (var key : values(CheckKeyword.KEY)) {
-            client.get(key, KeyValueClient.Consistency.SERIALIZABLE)
-                    .toOptional()
-                    .flatMap(it -> it)
-                    .ifPresent(value -> keys.put(key, value));
-        }
-        return keys;
-    }
-
     private long writeMillis(NodeSpec leader) {
         var client = new KeyValueClient(lab.client(leader));
         long began = lab.time().nanos();
-        return client.put(PROBE, "how long does a write take?")
+        return client.put(StoreProbe.LATENCY_KEY, "how long does a write take?")
                 .toOptional()
                 .map(_ -> lab.time().since(began).toMillis())
                 .orElse(ObservedLab.NO_WRITE);

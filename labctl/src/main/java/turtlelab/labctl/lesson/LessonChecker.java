@@ -1,7 +1,7 @@
 package turtlelab.labctl.lesson;
 
+import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -13,6 +13,7 @@ import turtlelab.classroom.lesson.check.CheckKeyword;
 import turtlelab.classroom.lesson.check.LessonObservation;
 import turtlelab.classroom.lesson.check.LessonPlaceholders;
 import turtlelab.classroom.lesson.check.ObservedLab;
+import turtlelab.classroom.lesson.check.RecordedCommand;
 import turtlelab.classroom.lesson.check.StepHistory;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.lab.LabFolder;
@@ -33,14 +34,14 @@ public final class LessonChecker {
     private final LabFolder folder;
     private final ProgressStore store;
     private final Supplier<Optional<LiveLab>> lab;
-    private final boolean hasEtcd;
+    private final ProgramLocator locator;
 
     public LessonChecker(
             LabFolder folder, Supplier<Optional<LiveLab>> lab, ProgramLocator programLocator) {
         this.folder = folder;
         this.store = new ProgressStore(folder);
         this.lab = lab;
-        this.hasEtcd = programLocator.onPath("etcd").isPresent();
+        this.locator = programLocator;
     }
 
     /** Checks the step and records it if met; empty if no lesson is active. */
@@ -50,6 +51,7 @@ public final class LessonChecker {
             return Optional.empty();
         }
         var session = evaluate(store.draft().parse(), progress.get());
+        store.setFailingCheck(session.unmet().stream().findFirst().orElse(""));
         return Optional.of(
                 session.unmet().isEmpty()
                         ? update(session, it -> it.metAt(FaultStore.now()))
@@ -79,12 +81,17 @@ public final class LessonChecker {
         boolean isGone =
                 lessonSetup.size() > 0
                         && !folder.saved(OWNER_KEY).equals(Optional.of(lesson.name()));
-        var unmet = isGone ? List.of(GONE) : timeline.unmet(lesson.step(progress.step()).check());
+        var engine = store.target().engineOf(lessonSetup).id();
+        var conditions =
+                lesson.step(progress.step()).check().stream()
+                        .filter(it -> it.engine().orElse(engine).equals(engine))
+                        .toList();
+        var unmet = isGone ? List.of(GONE) : timeline.unmet(conditions);
         return new LessonSession(lesson, progress, timeline.placeholders(), false, unmet);
     }
 
     boolean canCreate(LessonSetup lessonSetup) {
-        return hasEtcd || !lessonSetup.needsEtcd();
+        return locator.onPath("etcd").isPresent() || !lessonSetup.needsEtcd();
     }
 
     /** The observations of this step, including a new one. */
@@ -112,16 +119,29 @@ public final class LessonChecker {
     }
 
     ObservedLab observe(Lesson lesson, boolean measures) throws InterruptedException {
-        var live = lab.get();
-        return live.isEmpty()
-                ? ObservedLab.NOTHING
-                : new LabObserver(live.get(), lesson.clauses().toList()).observe(measures);
+        return new ObservationRecorder(store, lab, lesson).observe(measures);
+    }
+
+    /**
+     * Records an answer to the step's question, with the state that decides whether it is right.
+     */
+    public void answer(Lesson lesson, String text) throws InterruptedException {
+        var state = observe(lesson, false);
+        store.history()
+                .add(
+                        LessonObservation.of(
+                                FaultStore.now(), RecordedCommand.answering(text), state));
+    }
+
+    LessonPrograms programs(Lesson lesson) {
+        return new LessonPrograms(locator, lesson, store.target());
     }
 
     LessonPlaceholders names(Lesson lesson, ObservedLab state, List<LessonObservation> history) {
-        var host = folder.seat().map(Seat::host).orElse("127.0.0.1");
-        return new LessonPlaceholders(
-                        state, Map.of("host", host, "scratch", store.scratch().toString()))
-                .with(lesson.captures(), history);
+        var values = new HashMap<>(programs(lesson).placeholders());
+        values.put("host", folder.seat().map(Seat::host).orElse("127.0.0.1"));
+        values.put("scratch", store.scratch().toString());
+        values.put("certs", folder.certificates().toString());
+        return new LessonPlaceholders(state, values).with(lesson.captures(), history);
     }
 }

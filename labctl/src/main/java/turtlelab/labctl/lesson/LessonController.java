@@ -1,21 +1,22 @@
 package turtlelab.labctl.lesson;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.LessonProgress;
+import turtlelab.classroom.lesson.LessonStep;
 import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.common.base.Deadline;
-import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.fault.FaultStore;
+import turtlelab.labctl.fault.MachineReset;
 import turtlelab.labctl.lab.CommandLog;
-import turtlelab.labctl.lab.LabFile;
-import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.action.UpAction;
+import turtlelab.labctl.render.ProgressReporter;
 
 /** A controller for the lesson operations that change the lab: start, next, solve and stop. */
 public final class LessonController {
@@ -39,22 +40,23 @@ public final class LessonController {
      * @param rawLesson with one text only
      * @param replace whether to replace a lab that may hold user data
      */
-    public void start(RawLesson rawLesson, Optional<Path> origin, boolean replace)
+    public void start(
+            RawLesson rawLesson, Optional<Path> origin, LessonTarget target, boolean replace)
             throws InterruptedException {
         var lesson = rawLesson.parse();
-        checkNothingIsLost(replace);
+        new LessonStartGuard(host).check(lesson, target, replace);
         var first =
                 LessonProgress.begin(
                         lesson.name(), lesson.minutes(), lesson.steps().size(), FaultStore.now());
-        store.begin(rawLesson, origin, first);
+        store.begin(rawLesson, origin, target, first);
         new CommandLog(host.folder(), CommandCapture.READER).enable();
         createLab(lesson, first);
-        checker.begin(lesson, first);
+        beginStep(lesson, first);
     }
 
     /** Restarts the current lesson. */
     public void reset(boolean replace) throws InterruptedException {
-        start(store.draft(), store.origin(), replace);
+        start(store.draft(), store.origin(), store.target(), replace);
     }
 
     /** Advances to the next step, which must exist. */
@@ -62,27 +64,55 @@ public final class LessonController {
         var lesson = session.lesson();
         boolean createsLab = lesson.step(session.progress().step() + 1).start().isPresent();
         if (createsLab) {
-            checkNothingIsLost(replace);
+            new LessonStartGuard(host).check(lesson, store.target(), replace);
         }
         var next = store.change(session.progress(), LessonProgress::next);
         if (createsLab) {
             createLab(lesson, next);
         }
-        checker.begin(lesson, next);
+        beginStep(lesson, next);
+    }
+
+    /** A line may fail, since the learner may have skipped a step or done its work. */
+    private void beginStep(Lesson lesson, LessonProgress progress) throws InterruptedException {
+        if (checker.canCreate(lesson.startOf(progress.step()))) {
+            for (var line : lesson.step(progress.step()).before()) {
+                new LessonLineRunner(host, checker, lesson, _ -> {}, true)
+                        .execute(line, progress)
+                        .ifPresent(it -> host.showProgress("While preparing this step: " + it));
+            }
+        }
+        checker.begin(lesson, progress);
+    }
+
+    /** Runs a command of the step's text, and returns whether it succeeded. */
+    public boolean run(LessonSession session, int number, Consumer<String> output)
+            throws InterruptedException {
+        if (host.existingLab().isPresent()
+                && host.folder().saved(LessonChecker.OWNER_KEY).isEmpty()) {
+            throw new LabException(LabException.Kind.REFUSED, LessonChecker.GONE);
+        }
+        return new LessonLineRunner(host, checker, session.lesson(), output, false)
+                .execute(session.command(number), session.progress())
+                .isEmpty();
     }
 
     /**
-     * Runs the step's solution and waits until the step is met. Continues after a failed line,
-     * since the learner may have done that part.
+     * Runs a variant, and after a solution waits until the step is met. Continues after a failed
+     * line, since the learner may have done that part.
      *
      * @return the deviations from the solution
      */
-    public List<String> solve(LessonSession session, Consumer<String> output)
+    public List<String> solve(
+            LessonSession session, LessonStep.Variant variant, Consumer<String> output)
             throws InterruptedException {
-        var runner = new LessonLineRunner(host, checker, session.lesson(), output);
+        var runner = new LessonLineRunner(host, checker, session.lesson(), output, true);
         var problems = new ArrayList<String>();
-        for (var line : session.step().solve()) {
+        for (var line : session.step().lines(variant)) {
             runner.execute(line, session.progress()).ifPresent(problems::add);
+        }
+        if (!variant.solves()) {
+            return problems;
         }
         var timeout =
                 problems.isEmpty()
@@ -96,10 +126,20 @@ public final class LessonController {
         return problems;
     }
 
-    /** Ends the lesson, and takes down the lab that it has made. */
+    /**
+     * Ends the lesson, and takes down the lab that it has made. Machines are kept, without data.
+     */
     public void stop() throws InterruptedException {
         if (host.folder().saved(LessonChecker.OWNER_KEY).isPresent()) {
-            down();
+            var machines = host.machines().filter(_ -> store.target().onMachines());
+            if (machines.isPresent()) {
+                new MachineReset(machines.get(), ProgressReporter.silent()).run();
+                var original = host.described().withNodes(machines.get().lab().nodes());
+                new UpAction(host.live(original), ProgressReporter.silent(), Duration.ZERO)
+                        .provisionAll();
+            } else {
+                down();
+            }
         }
         new LessonServices(host.folder()).stop();
         new CommandLog(host.folder(), CommandCapture.READER).disable();
@@ -108,12 +148,18 @@ public final class LessonController {
 
     private void createLab(Lesson lesson, LessonProgress progress) throws InterruptedException {
         var lessonSetup = lesson.startOf(progress.step());
-        down();
+        if (store.target().onMachines()) {
+            new MachineReset(host.machines().orElseThrow(), ProgressReporter.silent()).run();
+        } else {
+            down();
+        }
         new LessonServices(host.folder()).stop();
         if (checker.canCreate(lessonSetup)) {
             host.showProgress("Setting up the lab of this lesson …");
             new LessonLabBuilder(
-                            host, new LessonLineRunner(host, checker, lesson, _ -> {}), progress)
+                            host,
+                            new LessonLineRunner(host, checker, lesson, _ -> {}, true),
+                            progress)
                     .build(lessonSetup);
         }
     }
@@ -129,39 +175,5 @@ public final class LessonController {
                     LabException.Kind.UNAVAILABLE,
                     "cannot remove the existing lab: " + result.output().strip());
         }
-    }
-
-    private void checkNothingIsLost(boolean replace) {
-        var lab = host.existingLab();
-        if (replace || lab.isEmpty() || host.folder().saved(LessonChecker.OWNER_KEY).isPresent()) {
-            return;
-        }
-        if (!isEmpty(lab.get())) {
-            throw new LabException(
-                    LabException.Kind.REFUSED,
-                    ("a lab that no lesson created exists here (%s), and may hold your keys: pass"
-                                    + " --replace, or run `labctl down`; both remove its data%s")
-                            .formatted(
-                                    lab.get().lab().names(),
-                                    lab.get().driver() instanceof MachineDriver
-                                            ? " and destroy its machines; --seat 1 leaves them"
-                                                    + " alone"
-                                            : ""));
-        }
-    }
-
-    /** Whether the lab is cheap to recreate and every node reports that it never held a key. */
-    private static boolean isEmpty(LiveLab lab) {
-        return lab.lab().driver().equals(LabFile.defaults().driver())
-                && lab.lab().nodes().stream().allMatch(node -> isEmpty(lab, node));
-    }
-
-    private static boolean isEmpty(LiveLab lab, NodeSpec node) {
-        var client = lab.client(node);
-        return client.status().toOptional().filter(it -> it.revision() <= 1).isPresent()
-                && client.v2("")
-                        .toOptional()
-                        .filter(it -> it.findValue("nodes") == null)
-                        .isPresent();
     }
 }

@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import turtlelab.classroom.lesson.check.LessonObservation;
-import turtlelab.classroom.lesson.check.RecordedCommand;
 
 /** The observations of the current lesson, one JSON line each; any process may append. */
 record LessonHistory(Path file) {
@@ -42,11 +41,11 @@ record LessonHistory(Path file) {
     }
 
     /**
-     * Appends an observation. Beyond the size limit only commands are accepted, up to twice the
+     * Appends an observation. Beyond the size limit only events are accepted, up to twice the
      * limit.
      */
     void add(LessonObservation observation) {
-        long maxBytes = observation.call().equals(RecordedCommand.NONE) ? MAX_BYTES : 2 * MAX_BYTES;
+        long maxBytes = observation.isStateOnly() ? MAX_BYTES : 2 * MAX_BYTES;
         if (file.toFile().length() < maxBytes) {
             force(observation);
         }

@@ -21,8 +21,11 @@ public interface LessonHost {
 
     Optional<LiveLab> existingLab();
 
-    /** The lab that the learner's file describes; called only while no lab exists. */
+    /** The lab that the learner's file describes. */
     Lab described();
+
+    /** The lab of this folder, if it has machines of its own. */
+    Optional<LiveLab> machines();
 
     /** This lab in the learner's folder. */
     LiveLab live(Lab lab);

@@ -1,40 +1,47 @@
 package turtlelab.labctl.lesson;
 
 import java.time.Duration;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Random;
 import java.util.function.BooleanSupplier;
 import turtlelab.classroom.lesson.LessonLine;
 import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.lesson.LessonSetup;
+import turtlelab.classroom.lesson.check.CheckKeyword;
 import turtlelab.classroom.lesson.check.LessonPlaceholders;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.InParallel;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.client.KeyValueClient;
+import turtlelab.labctl.client.NodeStatus;
 import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.RelayMode;
+import turtlelab.labctl.lab.action.StartAction;
 import turtlelab.labctl.lab.preflight.LabPreflight;
+import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.setting.LabSettings;
 
 /**
- * A builder of a lesson's start state. Its nodes are local processes with the default names;
+ * A builder of a lesson's start state. Its nodes are existing machines, or local processes whose
  * addresses, ports and heap come from the learner's lab file.
  */
 record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress progress) {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    /** The default of etcd 3.4, so that a lesson goes the same way with every version. */
-    private static final LabSettings WITHOUT_PRE_VOTE = LabSettings.NONE.with("pre-vote", "false");
+    private static final int FILL_BYTES = 200_000;
+    private static final int MAX_FILL_WRITES = 500;
 
-    /** Creates the start state; no lab may exist. */
+    /** Creates the start state; no node may have data. */
     void build(LessonSetup lessonSetup) throws InterruptedException {
         new LessonServices(host.folder()).start(lessonSetup);
         runLines(lessonSetup.first());
@@ -42,31 +49,72 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
             var lab = host.live(lab(lessonSetup));
             provision(lab, lessonSetup);
             if (lessonSetup.nodes() > 0) {
-                new turtlelab.labctl.lab.action.StartAction(lab, quiet(), TIMEOUT)
+                new StartAction(lab, ProgressReporter.silent(), TIMEOUT)
                         .run(lab.lab().nodes().subList(0, lessonSetup.nodes()));
             }
             putKeys(lab, lessonSetup.keys());
             if (lessonSetup.leader().isPresent()) {
                 transferLeadership(lessonSetup.leader().get());
             }
+            lessonSetup.fill().ifPresent(key -> fill(lab, key));
         }
         runLines(lessonSetup.then());
-    }
-
-    private static turtlelab.labctl.render.ProgressReporter quiet() {
-        return turtlelab.labctl.render.ProgressReporter.silent();
     }
 
     private Lab lab(LessonSetup lessonSetup) {
         var described = host.described();
         var first = described.nodes().getFirst();
-        return described
-                .withDriver(LabFile.defaults().driver())
-                .withEngine(lessonSetup.needsEtcd() ? Engine.ETCD : Engine.TURTLED)
-                .withSettings(lessonSetup.needsEtcd() ? WITHOUT_PRE_VOTE : LabSettings.NONE)
-                .withTls(false)
-                .withNodes(List.of(new NodeSpec("turtle1", first.local(), first.vm())))
-                .withNodes(lessonSetup.size());
+        var programs = runner.checker().programs(runner.lesson());
+        var engine = programs.target().engineOf(lessonSetup);
+        if (programs.target().onMachines()) {
+            // The machines' own settings may include a longer election timeout.
+            return host.machines()
+                    .orElseThrow()
+                    .lab()
+                    .withSettings(settings(described.settings(), lessonSetup, engine))
+                    .withTls(lessonSetup.tls());
+        }
+        var lab =
+                described
+                        .withDriver(LabFile.defaults().driver())
+                        .withEngine(engine)
+                        .withSettings(settings(LabSettings.NONE, lessonSetup, engine))
+                        .withTls(lessonSetup.tls())
+                        .withNodes(List.of(new NodeSpec("turtle1", first.local(), first.vm())))
+                        .withNodes(lessonSetup.size());
+        return programs.etcd()
+                .filter(_ -> engine == Engine.ETCD)
+                .map(it -> lab.withBinary(lab.nodes(), it.toAbsolutePath().toString()))
+                .orElse(lab);
+    }
+
+    private LabSettings settings(LabSettings base, LessonSetup setup, Engine engine) {
+        var settings = base;
+        if (engine == Engine.ETCD) {
+            // The default differs by version. Lessons that ask for etcd were written for 3.4's.
+            settings = settings.with("pre-vote", String.valueOf(!setup.needsEtcd()));
+        }
+        if (runner.lesson().checks(CheckKeyword.REQUEST)) {
+            settings = settings.with("log-level", "debug");
+        }
+        for (var setting : setup.settings().entrySet()) {
+            runner.commands().scope().checkSetting(setting.getKey(), setting.getValue());
+            settings = settings.with(setting.getKey(), setting.getValue());
+        }
+        return settings;
+    }
+
+    private static void fill(LiveLab lab, String key) {
+        var node = lab.client(lab.lab().nodes().getFirst());
+        var noise = new byte[FILL_BYTES];
+        new Random(0).nextBytes(noise);
+        for (int i = 0; node.status().toOptional().filter(NodeStatus::isFull).isEmpty(); i++) {
+            if (i == MAX_FILL_WRITES) {
+                throw failed(
+                        "the quota is not reached: lower quota-backend-bytes under 'settings'");
+            }
+            var _ = new KeyValueClient(node).put(key, Base64.getEncoder().encodeToString(noise));
+        }
     }
 
     private void provision(LiveLab lab, LessonSetup lessonSetup) throws InterruptedException {
@@ -75,12 +123,23 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
         lab.prepare(host::showProgress);
         lab.folder().record(lab.lab());
         lab.folder().save(LessonChecker.OWNER_KEY, runner.lesson().name());
-        lab.create(nodes, host::showProgress);
-        lab.faultDaemon()
-                .setRelayMode(RelayMode.valueOf(lessonSetup.relay().toUpperCase(Locale.ROOT)));
+        if (!(lab.driver() instanceof MachineDriver)) {
+            lab.create(nodes, host::showProgress);
+            lab.faultDaemon()
+                    .setRelayMode(RelayMode.valueOf(lessonSetup.relay().toUpperCase(Locale.ROOT)));
+        }
         var history = new ProgressStore(host.folder()).history().read();
         var placeholders =
                 runner.checker().names(runner.lesson(), LabObserver.outline(lab), history);
+        var scope = runner.commands().scope();
+        lessonSetup
+                .waiting()
+                .forEach(
+                        it ->
+                                it.forEach(
+                                        (flag, value) ->
+                                                scope.checkSetting(
+                                                        flag, placeholders.expand(value))));
         var initial =
                 nodes.stream()
                         .filter(it -> flags(lessonSetup, nodes.indexOf(it)).isEmpty())

@@ -5,8 +5,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.regex.Pattern;
 import turtlelab.classroom.lesson.LessonSetup;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
@@ -27,6 +29,7 @@ import turtlelab.labctl.lab.Seat;
 record LessonServices(LabFolder folder) {
     private static final String MAIN = "turtlelab.labctl.cli.Labctl";
     private static final List<String> COMMANDS = List.of("dns", "discovery");
+    private static final Pattern ADDRESS = Pattern.compile("\\S+:[0-9]+\\S*");
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
@@ -49,9 +52,19 @@ record LessonServices(LabFolder folder) {
         }
     }
 
+    /** The addresses at which they listen. */
+    List<String> addresses() {
+        return COMMANDS.stream()
+                .flatMap(it -> log(home(it)).lines().filter(ADDRESS.asMatchPredicate()).limit(1))
+                .map(it -> it.replaceAll(".*//|/.*", ""))
+                .toList();
+    }
+
+    /** Also ends the lesson's background clients. */
     void stop() throws InterruptedException {
-        for (var commandName : COMMANDS) {
-            var daemon = daemon(home(commandName));
+        var all = new ArrayList<>(new BackgroundClients(folder).all());
+        COMMANDS.forEach(it -> all.add(daemon(home(it))));
+        for (var daemon : all) {
             daemon.process()
                     .flatMap(it -> ProcessHandle.of(it.pid()))
                     .ifPresent(ProcessHandle::destroyForcibly);
@@ -85,7 +98,7 @@ record LessonServices(LabFolder folder) {
 
     /** Both print their address first, alone on its line. */
     private static boolean listens(Path home) {
-        return log(home).lines().anyMatch(it -> it.matches("\\S+:[0-9]+\\S*"));
+        return log(home).lines().anyMatch(ADDRESS.asMatchPredicate());
     }
 
     private static String log(Path home) {
@@ -96,11 +109,13 @@ record LessonServices(LabFolder folder) {
         }
     }
 
-    private ShellCommand command(List<String> args) {
+    /** A labctl process on the learner's seat. */
+    ShellCommand command(List<String> args) {
         var seat = folder.seat().map(Seat::toString).orElse("");
         var command = ChildJvm.command(MAIN, args);
         var environment = new HashMap<>(command.environment());
         environment.put(Seat.VARIABLE, seat);
+        environment.put(CommandCapture.NESTED, "true");
         return command.with(environment);
     }
 

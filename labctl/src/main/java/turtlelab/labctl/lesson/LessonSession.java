@@ -2,11 +2,16 @@ package turtlelab.labctl.lesson;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.lesson.Lesson;
+import turtlelab.classroom.lesson.LessonLine;
+import turtlelab.classroom.lesson.LessonMarkdown;
 import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.lesson.LessonStep;
 import turtlelab.classroom.lesson.check.LessonPlaceholders;
+import turtlelab.classroom.lesson.check.StepHistory;
+import turtlelab.classroom.lesson.format.LessonLineParser;
 
 /**
  * The state of the current lesson after one check of its lab.
@@ -33,6 +38,37 @@ public record LessonSession(
     /** The text of this step. */
     public String text() {
         return placeholders.expand(step().recorded().filter(_ -> isRecorded).orElse(step().text()));
+    }
+
+    /** The commands in the text that a lesson may run, as they appear there. */
+    public List<String> commands() {
+        return runnable().map(placeholders::expand).toList();
+    }
+
+    /** The command of this number, from 1. */
+    LessonLine command(int number) {
+        return LessonLineParser.ofText(runnable().toList().get(number - 1)).orElseThrow();
+    }
+
+    private Stream<String> runnable() {
+        return LessonMarkdown.commands(isRecorded ? "" : step().text()).stream()
+                .filter(it -> LessonLineParser.ofText(it).isPresent());
+    }
+
+    /** The step's graded question. */
+    public Optional<LessonStep.LiveQuestion> question() {
+        return step().question()
+                .filter(_ -> !isRecorded)
+                .map(
+                        it ->
+                                new LessonStep.LiveQuestion(
+                                        placeholders.expand(it.ask()),
+                                        it.choices().stream().map(placeholders::expand).toList()));
+    }
+
+    /** Whether the learner did something that only a reset undoes. */
+    public boolean isDeadEnd() {
+        return unmet.stream().anyMatch(it -> it.endsWith(StepHistory.DEAD_END));
     }
 
     /** The hints that were asked for. */

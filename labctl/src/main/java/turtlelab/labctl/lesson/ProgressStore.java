@@ -20,6 +20,7 @@ import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.common.text.AtomicFile;
 import turtlelab.drivers.exec.FileTree;
+import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LabFolder;
 
 /**
@@ -34,6 +35,7 @@ public final class ProgressStore {
     private static final JsonMapper JSON = LessonHistory.JSON;
     private static final String PROGRESS = "progress.json";
 
+    private static final String FAILING = "failing-check";
     private final Path path;
 
     public ProgressStore(LabFolder folder) {
@@ -77,6 +79,28 @@ public final class ProgressStore {
         return read("origin").filter(it -> !it.isEmpty()).map(Path::of);
     }
 
+    /** Where the latest lesson ran. */
+    public LessonTarget target() {
+        return new LessonTarget(
+                read("engine").equals(Optional.of(Engine.ETCD.id())) ? Engine.ETCD : Engine.TURTLED,
+                read("machines").equals(Optional.of("true")));
+    }
+
+    /** The feedback of the latest check, while its step is unmet. Contacts no node. */
+    public Optional<String> failingCheck() {
+        return read(FAILING).filter(it -> !it.isEmpty());
+    }
+
+    void setFailingCheck(String feedback) {
+        if (!failingCheck().orElse("").equals(feedback)) {
+            write(FAILING, feedback);
+        }
+    }
+
+    Path logCursors() {
+        return path.resolve("log-cursors.json");
+    }
+
     /** The files of the latest lesson, as they were when it was started. */
     RawLesson draft() {
         return new RawLesson(
@@ -88,8 +112,11 @@ public final class ProgressStore {
     }
 
     /** Replaces the current lesson. */
-    void begin(RawLesson rawLesson, Optional<Path> origin, LessonProgress first) {
+    void begin(
+            RawLesson rawLesson, Optional<Path> origin, LessonTarget target, LessonProgress first) {
         clear();
+        write("engine", target.engine().id());
+        write("machines", String.valueOf(target.onMachines()));
         rawLesson.files().forEach(this::write);
         write("folder", rawLesson.folder());
         write("origin", origin.map(Path::toString).orElse(""));
@@ -103,7 +130,13 @@ public final class ProgressStore {
 
     /** Clears the current lesson, but keeps the list of completed ones. */
     void clear() {
-        Stream.of(path.resolve(PROGRESS), history().file(), scratch()).forEach(FileTree::remove);
+        Stream.of(
+                        path.resolve(PROGRESS),
+                        history().file(),
+                        path.resolve(FAILING),
+                        logCursors(),
+                        scratch())
+                .forEach(FileTree::remove);
     }
 
     /** Updates the progress, unless it has moved to another step meanwhile. */

@@ -8,29 +8,46 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.classroom.lesson.LessonMarkdown;
+import turtlelab.classroom.lesson.LessonStep;
+import turtlelab.classroom.lesson.check.CheckKeyword;
+import turtlelab.classroom.lesson.format.LessonLineParser;
 
 class BuiltInLessonsTest {
     @Test
-    void theFifteenLessonsAreBuiltInAndEachHasWhatANewcomerNeeds() {
+    void theLessonsAreBuiltInAndEachHasWhatANewcomerNeeds() {
         var lessonCatalog = BuiltInLessons.fromClassPath();
         assertThat(lessonCatalog.names())
-                .hasSize(15)
                 .startsWith("first-cluster")
-                .endsWith("at-three");
+                .contains("at-three", "backup");
         for (var rawLesson : lessonCatalog.sources()) {
             var lesson = rawLesson.parse();
             var earlier =
                     lessonCatalog.names().subList(0, lessonCatalog.names().indexOf(lesson.name()));
             assertThat(lesson.after().stream().toList()).as(lesson.name()).isSubsetOf(earlier);
-            assertThat(lesson.minutes()).isBetween(5, 15);
+            assertThat(lesson.minutes()).isBetween(5, 20);
             assertThat(lesson.steps())
                     .as(lesson.name())
                     .anyMatch(step -> step.predict().isPresent())
-                    .noneMatch(step -> step.hints().isEmpty());
+                    .noneMatch(step -> step.hints().isEmpty())
+                    .noneMatch(step -> step.lines(LessonStep.Variant.ALTERNATIVE).isEmpty())
+                    .noneMatch(step -> step.lines(LessonStep.Variant.WRONG).isEmpty());
+            assertThat(lesson.track()).as(lesson.name()).isNotEmpty();
+            assertThat(
+                            lesson.steps().stream()
+                                    .flatMap(it -> LessonMarkdown.commands(it.text()).stream()))
+                    .as("commands that the page can run")
+                    .allMatch(it -> LessonLineParser.ofText(it).isPresent());
+            assertThat(
+                            Stream.of(CheckKeyword.RAN, CheckKeyword.READ, CheckKeyword.WRITE)
+                                    .flatMap(it -> lesson.values(it).stream()))
+                    .as("typed commands that %s grades", lesson.name())
+                    .isSubsetOf("check");
         }
     }
 

@@ -20,7 +20,10 @@ class LessonVerifierTest {
         var codes = new ArrayDeque<>(List.of(checks));
         Function<List<String>, LessonHost.CommandResult> labctl =
                 words -> {
-                    verbs.add(words.get(1));
+                    verbs.add(
+                            words.contains("solve")
+                                    ? words.getLast().replace("--variant=", "")
+                                    : words.get(1));
                     return new LessonHost.CommandResult(
                             words.contains("check") ? codes.remove() : 0, "{}");
                 };
@@ -28,11 +31,24 @@ class LessonVerifierTest {
     }
 
     @Test
-    void eachStepIsRedThenGreenAndTheFirstRedAgainAfterAReset() {
-        assertThat(findDefect(7, 0, 7, 0, 7, 0, 7)).isEmpty();
+    void eachStepIsPlayedWithAllThreeVariants() {
+        assertThat(findDefect(7, 0, 7, 0, 7, 0, 7, 7, 7, 7, 0, 7, 7, 0, 7, 7, 0)).isEmpty();
         assertThat(verbs)
                 .startsWith("start", "check", "solve", "check", "next")
-                .endsWith("reset", "check");
+                .containsSubsequence("reset", "wrong", "undo", "alternative")
+                .endsWith("wrong", "check", "alternative", "check");
+    }
+
+    @Test
+    void anAcceptedWrongAttemptIsFound() {
+        assertThat(findDefect(7, 0, 7, 0, 7, 0, 7, 7, 0))
+                .contains("'take' accepts its wrong attempt");
+    }
+
+    @Test
+    void aRejectedAlternativeIsFound() {
+        assertThat(findDefect(7, 0, 7, 0, 7, 0, 7, 7, 7, 7, 7).orElseThrow())
+                .startsWith("'take' is red after its alternative");
     }
 
     @Test

@@ -3,25 +3,31 @@ package turtlelab.classroom.lesson;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
-import turtlelab.classroom.lesson.check.CapturePattern;
+import turtlelab.classroom.lesson.check.CheckKeyword;
 import turtlelab.classroom.lesson.check.Clauses;
+import turtlelab.classroom.lesson.check.StateCapture;
+import turtlelab.classroom.lesson.check.ValueCapture;
 
 /**
  * A lesson, as loaded from its directory.
  *
  * @param name the directory name without the number
+ * @param track the group that it is listed in; may be empty
  * @param after the prerequisite lesson
- * @param captures values captured from command output, by placeholder name
+ * @param captures values captured from the cluster or from command output, by placeholder name
  */
 public record Lesson(
         String name,
         String title,
+        String track,
+        Set<LessonRequirement> needs,
         String goal,
         int minutes,
         Optional<String> after,
         LessonSetup lessonSetup,
-        Map<String, CapturePattern> captures,
+        Map<String, ValueCapture> captures,
         List<LessonStep> steps,
         String why) {
 
@@ -38,15 +44,40 @@ public record Lesson(
                 .orElse(lessonSetup);
     }
 
-    /** All that its steps check or wait for. */
-    public Stream<Clauses> clauses() {
-        return steps.stream().flatMap(LessonStep::clauses);
+    /** The setups of all its labs. */
+    public Stream<LessonSetup> setups() {
+        return Stream.concat(
+                Stream.of(lessonSetup), steps.stream().flatMap(it -> it.start().stream()));
     }
 
-    /** Whether any of its solutions uses this labctl command. */
+    /** All that it checks, waits for or captures. */
+    public Stream<Clauses> clauses() {
+        var captured =
+                captures.values().stream()
+                        .flatMap(
+                                it ->
+                                        it instanceof StateCapture state
+                                                ? state.clauses()
+                                                : Stream.<Clauses>of());
+        var awaited = setups().flatMap(it -> it.then().stream()).flatMap(LessonLine::clauses);
+        return Stream.concat(
+                steps.stream().flatMap(LessonStep::clauses), Stream.concat(captured, awaited));
+    }
+
+    /** The distinct values that its clauses have for this keyword. */
+    public List<String> values(CheckKeyword keyword) {
+        return clauses().flatMap(it -> it.get(keyword).stream()).distinct().toList();
+    }
+
+    public boolean checks(CheckKeyword keyword) {
+        return !values(keyword).isEmpty();
+    }
+
+    /** Whether a setup or solution uses this labctl command. */
     public boolean uses(String command) {
-        return steps.stream()
-                .flatMap(step -> step.solve().stream())
+        return Stream.concat(
+                        setups().flatMap(it -> it.then().stream()),
+                        steps.stream().flatMap(LessonStep::lines))
                 .anyMatch(
                         line ->
                                 line instanceof LessonLine.Run run

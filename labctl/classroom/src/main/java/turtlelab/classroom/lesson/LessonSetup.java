@@ -9,9 +9,12 @@ import java.util.Optional;
  *
  * @param serve commands that run in the background for the lab's lifetime
  * @param first lines run before any node exists
+ * @param engine empty for the learner's choice
+ * @param settings flags of all nodes
  * @param nodes the number of nodes that bootstrap the cluster
  * @param waiting the flags of further nodes that are created but not started; those without flags
  *     are initial members too
+ * @param fill a key that is overwritten until the quota is exceeded
  * @param then lines run last
  */
 public record LessonSetup(
@@ -19,10 +22,13 @@ public record LessonSetup(
         List<LessonLine> first,
         String engine,
         String relay,
+        boolean tls,
+        Map<String, String> settings,
         int nodes,
         List<Map<String, String>> waiting,
         Map<String, String> keys,
         Optional<String> leader,
+        Optional<String> fill,
         List<LessonLine> then) {
 
     /** How many nodes are made. */

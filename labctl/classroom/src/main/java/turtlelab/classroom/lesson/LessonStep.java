@@ -1,6 +1,7 @@
 package turtlelab.classroom.lesson;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import turtlelab.classroom.lesson.check.Clauses;
@@ -11,16 +12,52 @@ import turtlelab.classroom.lesson.check.StepCondition;
  *
  * @param recorded the text shown instead if the step needs etcd and none is installed
  * @param start a new lab for this and the following steps
+ * @param before lines run when the step begins
+ * @param variants lines by their role; only the solution is never empty
  */
 public record LessonStep(
         String name,
         String text,
         Optional<String> recorded,
         Optional<LessonSetup> start,
+        List<LessonLine> before,
         Optional<Question> predict,
+        Optional<LiveQuestion> question,
         List<StepCondition> check,
         List<String> hints,
-        List<LessonLine> solve) {
+        Map<Variant, List<LessonLine>> variants) {
+    /** A way through a step. */
+    public enum Variant {
+        SOLVE("solve"),
+        /** A second valid solution. */
+        ALTERNATIVE("alternative"),
+        /** A plausible attempt that must not pass. */
+        WRONG("wrong"),
+        /** Reverts the wrong attempt. */
+        UNDO("undo");
+
+        private final String spelling;
+
+        Variant(String spelling) {
+            this.spelling = spelling;
+        }
+
+        public boolean solves() {
+            return this == SOLVE || this == ALTERNATIVE;
+        }
+
+        @Override
+        public String toString() {
+            return spelling;
+        }
+    }
+
+    /**
+     * A graded question about the live cluster.
+     *
+     * @param choices empty for a free answer
+     */
+    public record LiveQuestion(String ask, List<String> choices) {}
 
     /**
      * A prediction asked before the action.
@@ -29,15 +66,17 @@ public record LessonStep(
      */
     public record Question(String ask, List<String> answers, int right, String because) {}
 
+    public List<LessonLine> lines(Variant variant) {
+        return variants.getOrDefault(variant, List.of());
+    }
+
+    Stream<LessonLine> lines() {
+        return Stream.concat(before.stream(), variants.values().stream().flatMap(List::stream));
+    }
+
     /** All that it checks or waits for. */
     public Stream<Clauses> clauses() {
-        var awaited =
-                solve.stream()
-                        .flatMap(
-                                it ->
-                                        it instanceof LessonLine.Until(var c)
-                                                ? Stream.of(c)
-                                                : Stream.of());
+        var awaited = lines().flatMap(LessonLine::clauses);
         return Stream.concat(check.stream().map(StepCondition::clauses), awaited);
     }
 }

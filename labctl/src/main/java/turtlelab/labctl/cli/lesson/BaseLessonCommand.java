@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -17,16 +18,21 @@ import picocli.CommandLine.Spec;
 import turtlelab.classroom.lesson.format.InvalidLessonException;
 import turtlelab.classroom.lesson.format.LessonCatalog;
 import turtlelab.classroom.lesson.format.RawLesson;
+import turtlelab.classroom.lesson.format.RefusedLineException;
 import turtlelab.common.base.Json;
 import turtlelab.common.base.Spelling;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.local.LocalDriver;
+import turtlelab.drivers.vagrant.VagrantDriver;
 import turtlelab.labctl.cli.support.CliSession;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lesson.BuiltInLessons;
 import turtlelab.labctl.lesson.LessonController;
 import turtlelab.labctl.lesson.LessonSession;
+import turtlelab.labctl.lesson.LessonTarget;
 import turtlelab.labctl.lesson.ProgressStore;
 
 /** The base class of the {@code labctl lesson} commands. */
@@ -37,16 +43,17 @@ abstract class BaseLessonCommand implements Callable<Integer> {
     @Override
     public final Integer call() throws InterruptedException {
         var parsed = Objects.requireNonNull(spec).commandLine().getParseResult();
-        if (parsed.hasMatchedOption("--engine") || parsed.hasMatchedOption("--driver")) {
+        if (!choosesTarget()
+                && (parsed.hasMatchedOption("--engine") || parsed.hasMatchedOption("--driver"))) {
             throw OptionValues.invalid(
-                    "a lesson chooses its engine and driver itself: leave them out");
+                    "--engine and --driver belong to `labctl lesson start`: leave them out");
         }
         try {
-            if (!parsed.hasMatchedOption("--json")) {
+            if (!parsed.hasMatchedOption("--json") && showsNotice()) {
                 store().notice().ifPresent(printer()::notice);
             }
             return execute();
-        } catch (InvalidLessonException e) {
+        } catch (InvalidLessonException | RefusedLineException e) {
             throw new LabException(
                     LabException.Kind.CONFIGURATION, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
@@ -56,6 +63,35 @@ abstract class BaseLessonCommand implements Callable<Integer> {
 
     /** Returns the exit code. */
     abstract int execute() throws InterruptedException, IOException;
+
+    boolean showsNotice() {
+        return true;
+    }
+
+    boolean choosesTarget() {
+        return false;
+    }
+
+    /** Where --engine and --driver ask the lesson to run. */
+    final LessonTarget chosenTarget() {
+        var driver = options.requestedDriver().orElse(LocalDriver.NAME);
+        if (!driver.equals(LocalDriver.NAME) && !driver.equals(VagrantDriver.NAME)) {
+            throw OptionValues.invalid(
+                    "--driver %s: lessons run on local or vagrant".formatted(driver));
+        }
+        return new LessonTarget(
+                options.requestedEngine().orElse(Engine.TURTLED),
+                driver.equals(VagrantDriver.NAME));
+    }
+
+    /** The state of the running lesson, whose lab must exist. */
+    static LessonSession stateWithLab(LessonController runner) throws InterruptedException {
+        var state = currentState(runner);
+        if (state.isLabMissing()) {
+            throw OptionValues.invalid(state.unmet().getFirst());
+        }
+        return state;
+    }
 
     final CliSession session() {
         return options.session();
@@ -82,6 +118,12 @@ abstract class BaseLessonCommand implements Callable<Integer> {
                                 OptionValues.invalid(
                                         "no lesson runs here: begin with `labctl lesson start"
                                                 + " first-cluster`, or see `labctl lesson list`"));
+    }
+
+    /** Checks the step, and counts that as an attempt. */
+    static LessonSession check(LessonController runner) throws InterruptedException {
+        return runner.checker()
+                .update(currentState(runner), it -> it.met() ? it.checked().told() : it.checked());
     }
 
     /** The lessons of a folder or a pack, else those of labctl. */
@@ -114,11 +156,12 @@ abstract class BaseLessonCommand implements Callable<Integer> {
     }
 
     /** Begins a lesson in the learner's language, and shows its first step. */
-    final int begin(RawLesson rawLesson, Optional<Path> origin, boolean replace)
+    final int begin(
+            RawLesson rawLesson, Optional<Path> origin, LessonTarget target, boolean replace)
             throws InterruptedException {
         var _ = rawLesson.parse(); // reports errors with the author's file names
         var runner = new LessonController(context());
-        runner.start(rawLesson.localized(language()), origin, replace);
+        runner.start(rawLesson.localized(language()), origin, target, replace);
         store().dropNotice();
         printer().show(currentState(runner));
         return ExitCodes.OK;
@@ -145,6 +188,14 @@ abstract class BaseLessonCommand implements Callable<Integer> {
         all.put("unmet", state.unmet());
         all.put("text", state.text());
         all.put("hints", state.hints());
+        all.put("deadEnd", state.isDeadEnd());
+        all.put("commands", state.commands());
+        state.question()
+                .ifPresent(
+                        it ->
+                                all.put(
+                                        "question",
+                                        Map.of("ask", it.ask(), "choices", it.choices())));
         return Json.write(all);
     }
 

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.StdStreams;
+import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFolder;
@@ -58,7 +59,17 @@ final class CliLessonContext implements LessonHost {
 
     @Override
     public Lab described() {
-        return options.planned(Optional.empty()).lab();
+        if (!folder.isRecorded()) {
+            options.session().seat().ifPresent(options.session().registry()::checkFree);
+        }
+        return options.described();
+    }
+
+    @Override
+    public Optional<LiveLab> machines() {
+        return existingLab()
+                .or(() -> LabOptions.findIn(options.session().in(folder.path().resolveSibling(""))))
+                .filter(it -> it.driver() instanceof MachineDriver);
     }
 
     @Override

@@ -22,20 +22,12 @@ final class LessonCheckCommand extends BaseLessonCommand {
 
     @Override
     int execute() throws InterruptedException {
-        var runner = new LessonController(context());
-        var seen = currentState(runner);
-        var state =
-                runner.checker().update(seen, it -> it.met() ? it.checked().told() : it.checked());
+        var state = check(new LessonController(context()));
         boolean met = state.progress().met();
         if (json) {
             printer().line(json(state));
-        } else if (met) {
-            printer().completed(state);
         } else {
-            printer().print(LessonPrinter.position(state) + ". Not yet:");
-            state.unmet().stream()
-                    .limit(all ? Long.MAX_VALUE : 1)
-                    .forEach(it -> printer().print("  ", it));
+            printer().feedback(state, all);
         }
         return met ? ExitCodes.OK : ExitCodes.CHECK_FAILED;
     }

@@ -8,10 +8,10 @@ import turtlelab.labctl.lesson.LessonController;
 /** {@code labctl lesson}. */
 @Command(
         name = "lesson",
-        header = "Learn on a real cluster: fifteen lessons that check what you did.",
+        header = "Learn on a real cluster: lessons on Raft and etcd that check what you did.",
         description = {
-            "A lesson creates its own lab, tells you what to try, and checks the cluster and the"
-                    + " labctl and etcdctl commands that you ran.",
+            "A lesson creates its own lab, tells you what to try, and checks the cluster's state"
+                    + " and the requests that it served. Any client works.",
             "Without a subcommand it shows the current step."
         },
         synopsisSubcommandLabel = "[COMMAND]",
@@ -20,6 +20,8 @@ import turtlelab.labctl.lesson.LessonController;
             LessonStartCommand.class,
             LessonShowCommand.class,
             LessonPredictCommand.class,
+            LessonRunCommand.class,
+            LessonAnswerCommand.class,
             LessonCheckCommand.class,
             LessonHintCommand.class,
             LessonSolveCommand.class,

@@ -1,6 +1,7 @@
 package turtlelab.labctl.cli.lesson;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -28,7 +29,15 @@ final class LessonListCommand extends BaseLessonCommand {
     private boolean json;
 
     /** A lesson and the learner's progress in it. */
-    record Row(String name, String title, String goal, int minutes, String after, String state) {}
+    record Row(
+            String name,
+            String title,
+            String goal,
+            int minutes,
+            String after,
+            String state,
+            String track,
+            List<String> needs) {}
 
     @Override
     int execute() {
@@ -38,10 +47,16 @@ final class LessonListCommand extends BaseLessonCommand {
             printer().line(Json.write(rows));
             return ExitCodes.OK;
         }
-        var table = new TerminalTable("NO", "LESSON", "MIN", "STATE", "TITLE");
+        var table = new TerminalTable("NO", "LESSON", "MIN", "STATE", "TRACK", "TITLE");
         for (int i = 0; i < rows.size(); i++) {
             var row = rows.get(i);
-            table.row("" + (i + 1), row.name(), "" + row.minutes(), row.state(), row.title());
+            table.row(
+                    "" + (i + 1),
+                    row.name(),
+                    "" + row.minutes(),
+                    row.state(),
+                    row.track(),
+                    row.title());
         }
         table.lines(session().terminal().width()).forEach(printer()::line);
         context()
@@ -63,6 +78,8 @@ final class LessonListCommand extends BaseLessonCommand {
                 lesson.goal(),
                 lesson.minutes(),
                 lesson.after().orElse(""),
-                state);
+                state,
+                lesson.track(),
+                lesson.needs().stream().map(String::valueOf).sorted().toList());
     }
 }

@@ -5,6 +5,7 @@ import picocli.CommandLine.Mixin;
 import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.lesson.LessonController;
+import turtlelab.labctl.lesson.LessonPrograms;
 
 /** {@code labctl lesson next}. */
 @Command(
@@ -49,7 +50,17 @@ final class LessonNextCommand extends BaseLessonCommand {
         var origin = store().origin();
         var next = catalog(origin).after(name);
         if (next.isPresent()) {
-            return begin(next.get(), origin, replace.enabled);
+            var target = store().target();
+            var obstacle =
+                    new LessonPrograms(context().programs(), next.get().parse(), target).obstacle();
+            if (obstacle.isPresent()) {
+                printer()
+                        .print(
+                                "The next lesson is `labctl lesson start %s`, but %s. `labctl lesson list` shows the others."
+                                        .formatted(next.get().name(), obstacle.get()));
+                return ExitCodes.OK;
+            }
+            return begin(next.get(), origin, target, replace.enabled);
         }
         printer()
                 .print(

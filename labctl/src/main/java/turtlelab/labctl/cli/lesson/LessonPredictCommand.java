@@ -10,8 +10,7 @@ import turtlelab.labctl.lesson.LessonController;
 @Command(
         name = "predict",
         header = "Say what you expect, before you try it.",
-        description =
-                "The answer is shown when the step is done. Your guess is not scored or shared.",
+        description = "The answer is shown when the step is done. Your guess is not scored.",
         footer = {"%nExample:", "  labctl lesson predict 2"})
 final class LessonPredictCommand extends BaseLessonCommand {
     @Parameters(paramLabel = "N", description = "The number of your answer.")

@@ -2,6 +2,8 @@ package turtlelab.labctl.cli.lesson;
 
 import java.util.Optional;
 import turtlelab.classroom.event.LabEvent;
+import turtlelab.classroom.lesson.LessonMarkdown;
+import turtlelab.classroom.lesson.LessonStep;
 import turtlelab.common.text.Printable;
 import turtlelab.labctl.cli.support.CliSession;
 import turtlelab.labctl.lesson.LessonSession;
@@ -22,14 +24,15 @@ record LessonPrinter(CliSession session) {
         }
         line("== " + position(state) + " ==");
         line("");
-        var parts = state.text().split("\n\\s*\n", 2);
-        print(parts[0]);
+        var parts = LessonMarkdown.splitAfterFirstBlock(state.text());
+        print(parts.getFirst());
         state.prediction().filter(_ -> !progress.met()).ifPresent(this::printQuestion);
-        if (parts.length > 1) {
+        if (parts.size() > 1 && !parts.get(1).isBlank()) {
             line("");
-            print(parts[1]);
+            print(parts.get(1));
         }
         line("");
+        state.question().filter(_ -> !progress.met()).ifPresent(this::printLiveQuestion);
         state.hints().forEach(it -> print("Hint: ", it));
         if (progress.met()) {
             completed(state);
@@ -54,6 +57,28 @@ record LessonPrinter(CliSession session) {
         }
         if (prediction.chosen().isEmpty()) {
             print("Enter your guess with `labctl lesson predict N`; it is not scored.");
+        }
+    }
+
+    private void printLiveQuestion(LessonStep.LiveQuestion question) {
+        print("Question: ", question.ask());
+        if (!question.choices().isEmpty()) {
+            print("One of: ", String.join(" | ", question.choices()));
+        }
+        print("Reply with `labctl lesson answer TEXT`.");
+        line("");
+    }
+
+    /** Prints the result of a check: the outcome, or the first or all that is missing. */
+    void feedback(LessonSession state, boolean all) {
+        if (state.progress().met()) {
+            completed(state);
+            return;
+        }
+        print(position(state) + ". Not yet:");
+        state.unmet().stream().limit(all ? Long.MAX_VALUE : 1).forEach(it -> print("  ", it));
+        if (state.progress().failedInARow() > 2 && !state.isDeadEnd() && !state.isLabMissing()) {
+            print("Stuck? `labctl lesson hint` helps, and `labctl lesson reset` starts over.");
         }
     }
 

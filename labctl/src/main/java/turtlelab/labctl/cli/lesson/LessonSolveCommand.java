@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import turtlelab.classroom.lesson.LessonProgress;
+import turtlelab.classroom.lesson.LessonStep;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lesson.LessonController;
@@ -21,15 +22,27 @@ final class LessonSolveCommand extends BaseLessonCommand {
             description = "Also fail if a command's exit status differs from the solution's.")
     private boolean strict;
 
+    @Option(
+            names = "--variant",
+            paramLabel = "NAME",
+            description = "The step's lines to run: ${COMPLETION-CANDIDATES} (default: solve).")
+    private LessonStep.Variant variant = LessonStep.Variant.SOLVE;
+
     @Override
     int execute() throws InterruptedException {
         var runner = new LessonController(context());
-        var before = currentState(runner);
-        if (before.isLabMissing()) {
-            throw OptionValues.invalid(before.unmet().getFirst());
+        var before = stateWithLab(runner);
+        if (before.step().lines(variant).isEmpty()) {
+            throw OptionValues.invalid(
+                    "this step has no '%s': leave out --variant".formatted(variant));
         }
         var failures =
-                before.progress().met() ? List.<String>of() : runner.solve(before, printer()::line);
+                before.progress().met()
+                        ? List.<String>of()
+                        : runner.solve(before, variant, printer()::line);
+        if (!variant.solves() && failures.isEmpty()) {
+            return ExitCodes.OK;
+        }
         var state = currentState(runner);
         boolean met = state.progress().met();
         if (met && (failures.isEmpty() || !strict)) {

@@ -17,6 +17,8 @@ import turtlelab.labctl.cli.support.OptionValues;
             "%nExamples:",
             "  labctl lesson start first-cluster",
             "  labctl lesson start 9",
+            "  labctl lesson start backup --engine etcd",
+            "  labctl lesson start backup --driver vagrant --replace",
             "  labctl lesson start ./my-lesson",
             "  labctl lesson start course.zip my-lesson"
         })
@@ -37,6 +39,11 @@ final class LessonStartCommand extends BaseLessonCommand {
     private @Nullable String name;
 
     @Override
+    boolean choosesTarget() {
+        return true;
+    }
+
+    @Override
     int execute() throws InterruptedException {
         var origin = origin(source);
         var catalog = catalog(origin);
@@ -49,7 +56,7 @@ final class LessonStartCommand extends BaseLessonCommand {
                 wanted == null
                         ? catalog.sources().getFirst()
                         : catalog.find(wanted).orElseThrow(() -> unknown(wanted, catalog));
-        int exit = begin(rawLesson, origin, replace.enabled);
+        int exit = begin(rawLesson, origin, chosenTarget(), replace.enabled);
         rawLesson
                 .parse()
                 .after()

@@ -3,6 +3,7 @@ package turtlelab.labctl.cli.lesson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -13,7 +14,9 @@ import turtlelab.classroom.lesson.Lesson;
 import turtlelab.drivers.exec.CtrlCHandler;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lab.LabFile;
+import turtlelab.labctl.lesson.LessonPrograms;
 import turtlelab.labctl.lesson.LessonVerifier;
 
 /** {@code labctl lesson test}. */
@@ -21,8 +24,9 @@ import turtlelab.labctl.lesson.LessonVerifier;
         name = "test",
         header = "Test lessons: each step fails before its solution, and passes after it.",
         description =
-                "Runs each lesson to its end, resets it, and checks that its first step fails"
-                    + " again. It uses a temporary folder, so your progress is kept; if a lab is"
+                "Runs each lesson with its solutions, resets it, and runs it with each step's wrong"
+                    + " attempt and alternative. A lesson that cannot run here is skipped with the"
+                    + " reason. It uses a temporary folder, so your progress is kept; if a lab is"
                     + " running, use --seat. Exits with 7 when a lesson fails.",
         footer = {
             "%nExamples:",
@@ -43,10 +47,18 @@ final class LessonTestCommand extends BaseLessonCommand {
     private record Candidate(Lesson lesson, List<String> args) {}
 
     @Override
+    boolean choosesTarget() {
+        return true;
+    }
+
+    @Override
     int execute() throws InterruptedException, IOException {
+        if (chosenTarget().onMachines()) {
+            throw OptionValues.invalid("lessons are tested on local processes: leave out --driver");
+        }
         var named = args.isEmpty() ? catalog(Optional.empty()).names() : args;
         int failed = 0;
-        var candidates = named.stream().flatMap(this::candidates).toList();
+        var candidates = named.stream().flatMap(this::candidates).filter(this::canRun).toList();
         for (var candidate : candidates) {
             failed += passes(candidate) ? 0 : 1;
         }
@@ -57,6 +69,15 @@ final class LessonTestCommand extends BaseLessonCommand {
                                     .formatted(candidates.size() - failed, candidates.size()));
         }
         return failed == 0 ? ExitCodes.OK : ExitCodes.CHECK_FAILED;
+    }
+
+    private boolean canRun(Candidate candidate) {
+        var obstacle =
+                new LessonPrograms(context().programs(), candidate.lesson(), chosenTarget())
+                        .obstacle();
+        obstacle.ifPresent(
+                it -> printer().line(candidate.lesson().name() + " is skipped, since " + it));
+        return obstacle.isEmpty();
     }
 
     private Stream<Candidate> candidates(String source) {
@@ -89,7 +110,9 @@ final class LessonTestCommand extends BaseLessonCommand {
                 CtrlCHandler.interruptsThisThread(
                         () -> context.showProgress("labctl: interrupted. Cleaning up."))) {
             try {
-                failure = tester.findDefect(candidate.lesson(), candidate.args());
+                var start = new ArrayList<>(candidate.args());
+                start.add("--engine=" + chosenTarget().engine());
+                failure = tester.findDefect(candidate.lesson(), start);
             } finally {
                 cleanUp(folder);
             }

@@ -9,13 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.ShellOutput;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.ProgramLocator;
 
 /** A wrapper around the engine's own tools for checking and restoring a snapshot. */
 record SnapshotTool(LiveLab lab, Path file, long bumpedRevisions) {
@@ -71,26 +71,13 @@ record SnapshotTool(LiveLab lab, Path file, long bumpedRevisions) {
                 .orElseGet(() -> lab.programs().daemon(Engine.TURTLED));
     }
 
-    /** The first etcdctl on the path may be ours, which makes data dirs for turtled. */
     private static Path toolBeside(Path etcd) {
-        return Stream.of("etcdutl", "etcdctl")
-                .map(etcd::resolveSibling)
-                .filter(it -> Files.isExecutable(it) && !isOurs(it))
-                .findFirst()
+        return ProgramLocator.restoreToolBeside(etcd)
                 .orElseThrow(
                         () ->
                                 failure(
                                         "no etcdutl or etcdctl beside %s: apt install etcd-client"
                                                 .formatted(etcd)));
-    }
-
-    /** The package labctl links its tools into /usr/bin where no real ones are. */
-    private static boolean isOurs(Path tool) {
-        try {
-            return tool.toRealPath().resolveSibling("").endsWith("labctl/bin");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private ShellOutput run(Path program, String subcommand, List<String> flags) {

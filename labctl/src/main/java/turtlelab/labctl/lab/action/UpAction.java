@@ -45,7 +45,7 @@ public final class UpAction {
     }
 
     /** Everything but the start. */
-    void provisionAll() throws InterruptedException {
+    public void provisionAll() throws InterruptedException {
         if (lab.folder().recorded().isEmpty()) {
             new LabPreflight(lab).check(lab.lab().nodes());
         }

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.IoErrors;
+import turtlelab.common.base.Json;
 import turtlelab.common.http.SimpleHttp;
 import turtlelab.common.tls.Tls;
 import turtlelab.drivers.exec.FileTree;
@@ -173,6 +174,28 @@ public final class KubeControlPlane {
                     : Optional.of(failed.orElse("status " + reply.status()));
         } catch (IOException e) {
             return Optional.of(IoErrors.describe(e));
+        }
+    }
+
+    /** The config maps of the default namespace in the watch cache; empty without a response. */
+    public Optional<List<String>> cachedConfigMaps() {
+        if (apiserver.process().isEmpty()) {
+            return Optional.empty();
+        }
+        var list = url() + "/api/v1/namespaces/default/configmaps?resourceVersion=0";
+        try {
+            return Optional.of(
+                            SimpleHttp.forMembers(credentials.admin(), PROBE_TIMEOUT)
+                                    .send(SimpleHttp.Request.get(list)))
+                    .filter(it -> it.status() == 200)
+                    .map(it -> Json.read(it.body()).path("items"))
+                    .map(
+                            items ->
+                                    items.valueStream()
+                                            .map(it -> it.at("/metadata/name").asText())
+                                            .toList());
+        } catch (IOException _) {
+            return Optional.empty();
         }
     }
 

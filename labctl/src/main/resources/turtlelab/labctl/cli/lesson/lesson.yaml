@@ -1,4 +1,4 @@
-# What the machine reads. All words are explained in docs/teaching/writing-a-lesson.md.
+# Setup and checks. All keys are explained in docs/teaching/writing-a-lesson.md.
 title: The leader dies
 goal: You can say what becomes of a key when the leader that took it dies.
 minutes: 5
@@ -13,12 +13,19 @@ steps:
     check:                           # now: is so; once: was so during this step
       - now: { node: turtle1, is: stopped }
         else: turtle1 still runs.
-      - once: { read: greeting, answer: hello, running: 2 }
-        else: Nobody has read greeting since turtle1 died.
+      - once: { request: get, key: greeting, result: ok, node: turtle1, is: stopped }
+        else: No member has served a read of greeting since turtle1 died.
     hints:
       - "`labctl kill turtle1`, then `labctl ctl get greeting`"
     solve:
       - labctl kill turtle1
       - until: { leader: not turtle1 }
       - labctl ctl get greeting
-why: The leader is a role, and no place. Any member with a complete log can take it over.
+    alternative:                     # must pass too
+      - labctl stop turtle1
+      - etcdctl --endpoints {turtle2} get greeting
+    wrong:                           # must not pass
+      - labctl kill turtle2
+      - etcdctl --endpoints {turtle1} get greeting
+    undo: [labctl start turtle2]
+why: Leadership is a role. Any member with an up-to-date log can be elected.

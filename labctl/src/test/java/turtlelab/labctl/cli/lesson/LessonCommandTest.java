@@ -142,6 +142,47 @@ class LessonCommandTest {
     }
 
     @Test
+    void aLessonThatCannotRunHereChangesNothing() throws IOException {
+        write("course/02-other", RULES + "needs: [turtled]\n");
+        done("lesson start course");
+        driver.acts.clear();
+
+        assertThat(labctl("lesson start course other --engine etcd").err())
+                .contains("--engine turtled");
+        assertThat(labctl("lesson start quota --driver vagrant").err())
+                .contains("needs 3 machines");
+        assertThat(driver.acts).isEmpty();
+        assertThat(store().progress().orElseThrow().lesson()).isEqualTo("small");
+    }
+
+    @Test
+    void aCapturedValueCannotMoveAFileOutOfTheScratchFolder() throws IOException {
+        write(
+                "course/01-small",
+                RULES.replace(
+                                "labctl kill turtle3]",
+                                "'labctl check {scratch}/{x}', labctl kill turtle3]")
+                        + "learn: { x: { ran: status, said: '<<{}>>' } }\n");
+        done("lesson start course");
+        labctl("status <<../up>>");
+
+        assertThat(labctl("lesson solve --strict").err()).contains("outside the lesson's folder");
+    }
+
+    @Test
+    void theCommandsOfAStepsTextCanBeRunByNumber() throws IOException {
+        Files.writeString(
+                folder.resolve("course/01-small/text.md"),
+                "# kill\nGo.\n\n* `rm x`\n* `labctl kill turtle3`\n# back\nBring it.\n");
+        done("lesson start course");
+
+        assertThat(done("lesson run")).isEqualTo("1  labctl kill turtle3\n");
+        assertThat(labctl("lesson run 2").exitCode()).isEqualTo(ExitCodes.USAGE);
+        done("lesson run 1");
+        assertThat(done("lesson check")).contains("Done.");
+    }
+
+    @Test
     void anInvalidLessonIsReportedBeforeAnythingIsCreated() throws IOException {
         write("course/01-small", RULES.replace("running: 2", "runing: 2"));
         var refused = labctl("lesson start course");

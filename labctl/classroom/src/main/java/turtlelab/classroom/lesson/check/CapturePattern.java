@@ -13,12 +13,12 @@ import java.util.stream.Stream;
  * @param output the surrounding text, with <code>{}</code> for the value; before it, three dots
  *     match any text
  */
-public record CapturePattern(String ran, String output) {
+public record CapturePattern(String ran, String output) implements ValueCapture {
     /** Marks the captured value. */
     public static final String MARKER = "{}";
 
-    /** Returns the value from the latest matching command. */
-    Optional<String> from(List<LessonObservation> history) {
+    @Override
+    public Optional<String> from(List<LessonObservation> history) {
         return history.reversed().stream()
                 .map(LessonObservation::call)
                 .filter(command -> command.has(ran))

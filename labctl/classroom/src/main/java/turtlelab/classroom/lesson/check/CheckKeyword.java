@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The keywords of a check: those about the cluster first, then those about a command. */
+/** The keywords of a check: those about the cluster first, then those about an event. */
 public enum CheckKeyword {
     LEADER(ClauseSyntax.LEADER),
     TERM(ClauseSyntax.TERM),
@@ -25,6 +25,28 @@ public enum CheckKeyword {
     VALUE(ClauseSyntax.TEXT),
     WRITE_MS(ClauseSyntax.AMOUNT),
 
+    PREVIOUS(ClauseSyntax.TEXT),
+    LEASED(ClauseSyntax.BOOLEAN),
+    PREFIX(ClauseSyntax.TEXT),
+    REVISION(ClauseSyntax.AMOUNT),
+    RESTARTED(ClauseSyntax.AMOUNT),
+    CUT_LINKS(ClauseSyntax.AMOUNT),
+    SLOW_DISKS(ClauseSyntax.AMOUNT),
+    VERSION(ClauseSyntax.TEXT),
+    METRIC(ClauseSyntax.METRIC),
+    AMOUNT(ClauseSyntax.AMOUNT),
+    ALARM(ClauseSyntax.ALARM),
+    ALLOWED(ClauseSyntax.ACCESS),
+    DENIED(ClauseSyntax.ACCESS),
+    SNAPSHOTS(ClauseSyntax.AMOUNT),
+    CERTIFICATE_DAYS(ClauseSyntax.AMOUNT),
+    CONFIGMAP(ClauseSyntax.TEXT),
+    INCIDENT(ClauseSyntax.INCIDENT),
+    LOGGED(ClauseSyntax.TEXT),
+    ANSWERED(ClauseSyntax.TEXT),
+    REQUEST(ClauseSyntax.REQUEST),
+    RESULT(ClauseSyntax.OUTCOME),
+    GUARD(ClauseSyntax.TEXT),
     RAN(ClauseSyntax.TEXT),
     EXIT(ClauseSyntax.AMOUNT),
     SAID(ClauseSyntax.TEXT),
@@ -50,19 +72,24 @@ public enum CheckKeyword {
         return syntax.validate(value);
     }
 
-    /** Whether it can hold only for an observation with a command. */
-    public boolean needsCommand() {
-        return compareTo(RAN) >= 0;
+    /** Whether it can hold only for an observation of an event, such as a request. */
+    public boolean needsEvent() {
+        return compareTo(LOGGED) >= 0;
     }
 
     /** Returns the keywords of which one must accompany it; empty if it can be used alone. */
     public List<CheckKeyword> companions() {
         return switch (this) {
-            case IS -> List.of(NODE);
-            case NODE -> List.of(IS, TERM);
-            case VALUE -> List.of(KEY);
-            case EXIT, SAID, AT -> List.of(RAN, WRITE, READ);
-            case ANSWER, SERIALIZABLE -> List.of(READ);
+            case IS, LOGGED -> List.of(NODE);
+            case NODE -> List.of(IS, TERM, LOGGED, METRIC);
+            case VALUE, PREVIOUS, LEASED -> List.of(KEY);
+            case METRIC, PREFIX, VERSION -> List.of(AMOUNT);
+            case AMOUNT -> List.of(METRIC, PREFIX, VERSION);
+            case RESULT, GUARD -> List.of(REQUEST);
+            case EXIT, SAID -> List.of(RAN, WRITE, READ);
+            case AT -> List.of(REQUEST, RAN, WRITE, READ);
+            case ANSWER -> List.of(READ);
+            case SERIALIZABLE -> List.of(REQUEST, READ);
             default -> List.of();
         };
     }

@@ -1,12 +1,13 @@
 package turtlelab.classroom.lesson.check;
 
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** The syntax of a check keyword's value. */
 enum ClauseSyntax {
     AMOUNT(
-            "none|(at least |at most |not )?[0-9]{1,9}",
+            "none|(at least |at most |not )?[0-9]{1,18}",
             "a number, `at least N`, `at most N`, `not N` or `none`"),
     TERM(
             "same|higher( by [0-9]{1,9})?|(at least |at most |not )?[0-9]{1,9}",
@@ -17,8 +18,20 @@ enum ClauseSyntax {
     ENDPOINT("(not )?(turtle[0-9]+|leader)", "a node or `leader`, or `not` and one of these"),
     NODE("turtle[0-9]+", "a node, such as turtle1"),
     NODE_STATE(
-            "(not )?(running|stopped|paused|healthy|member|voter|learner|new)",
-            "running, stopped, paused, healthy, member, voter, learner or new, or `not` and one"),
+            "(not )?(running|stopped|paused|healthy|member|voter|learner|new|isolated|cut-in|slow)",
+            "running, stopped, paused, healthy, member, voter, learner, new, isolated, cut-in or"
+                    + " slow, or `not` and one"),
+    METRIC(
+            "[a-z_]\\w*(\\{\\w+=\"[^\"]*\"})?",
+            "a metric's name, with at most one {label=\"value\"}"),
+    ALARM("none|NOSPACE|CORRUPT", "`none`, `NOSPACE` or `CORRUPT`"),
+    ACCESS(
+            "(anonymous|[^: ]+:\\S+) (read|write) \\S+",
+            "USER:PASSWORD or `anonymous`, then `read` or `write`, then a key"),
+    INCIDENT("none|open|repaired", "`none`, `open` or `repaired`"),
+    REQUEST(
+            "write|" + String.join("|", ServedRequest.METHODS.keySet()),
+            "one of write, " + String.join(", ", new TreeSet<>(ServedRequest.METHODS.keySet()))),
     OUTCOME("ok|not ok", "`ok` or `not ok`"),
     BOOLEAN("true|false", "`true` or `false`"),
     EQUAL("equal", "`equal`"),

@@ -1,6 +1,7 @@
 package turtlelab.classroom.lesson.check;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** An evaluator of check keywords against one observation. */
@@ -14,6 +15,7 @@ record ConditionEvaluator(
     boolean holds(CheckKeyword keyword, String value) {
         var lab = observation.scene();
         var command = observation.call();
+        var request = observation.request();
         return switch (keyword) {
             case LEADER -> leads(value);
             case TERM -> hasTerm(value);
@@ -31,14 +33,39 @@ record ConditionEvaluator(
             case KEY -> hasKey(value);
             case VALUE -> hasValue(value);
             case WRITE_MS -> lab.writeMillis() >= 0 && ClauseSyntax.fits(value, lab.writeMillis());
+            case PREVIOUS,
+                    LEASED,
+                    PREFIX,
+                    REVISION,
+                    RESTARTED,
+                    CUT_LINKS,
+                    SLOW_DISKS,
+                    VERSION,
+                    METRIC,
+                    ALARM,
+                    ALLOWED,
+                    DENIED,
+                    SNAPSHOTS,
+                    CERTIFICATE_DAYS,
+                    CONFIGMAP,
+                    INCIDENT,
+                    LOGGED ->
+                    facts().compare(keyword, value).holds();
+            case AMOUNT -> true; // compared by the keyword beside it
+            case ANSWERED -> command.answer().filter(rightAnswer()::equalsIgnoreCase).isPresent();
+            case REQUEST -> request.is(value);
+            case RESULT -> ClauseSyntax.orNot(value, _ -> request.ok());
+            case GUARD -> request.guards().contains(value);
             case RAN -> command.has(value);
             case EXIT -> ClauseSyntax.fits(value, command.exit());
             case SAID -> command.unwrapped().contains(value);
             case WRITE -> command.isWrite() && ClauseSyntax.orNot(value, _ -> command.exit() == 0);
             case READ -> command.has("ctl get " + value);
             case ANSWER -> command.returned(value);
-            case SERIALIZABLE -> command.isSerializable() == Boolean.parseBoolean(value);
-            case AT -> !command.at().isEmpty() && ClauseSyntax.orNot(value, this::wasAt);
+            case SERIALIZABLE ->
+                    (command.isSerializable() || request.isSerializable())
+                            == Boolean.parseBoolean(value);
+            case AT -> !endpoint().isEmpty() && ClauseSyntax.orNot(value, this::wasAt);
         };
     }
 
@@ -93,13 +120,17 @@ record ConditionEvaluator(
 
     private boolean is(String state) {
         var name = clauses.get(CheckKeyword.NODE).orElse("");
-        var node = observation.scene().node(name).stream();
-        var member = observation.scene().member(name).stream();
+        var lab = observation.scene();
+        var node = lab.node(name).stream();
+        var member = lab.member(name).stream();
         return switch (state) {
             case "running" -> node.anyMatch(ObservedLab.Node::runs);
             case "stopped" -> node.anyMatch(it -> it.state() == ObservedLab.State.STOPPED);
             case "paused" -> node.anyMatch(it -> it.state() == ObservedLab.State.PAUSED);
             case "healthy" -> node.anyMatch(ObservedLab.Node::isHealthy);
+            case "isolated" -> lab.fact(LabFact.CUT, name).equals(Optional.of("both"));
+            case "cut-in" -> lab.fact(LabFact.CUT, name).equals(Optional.of("in"));
+            case "slow" -> lab.fact(LabFact.SLOW_DISK, name).isPresent();
             case "voter" -> member.anyMatch(it -> !it.learner());
             case "learner" -> member.anyMatch(ObservedLab.Member::learner);
             case "new" ->
@@ -109,8 +140,11 @@ record ConditionEvaluator(
         };
     }
 
-    /** With {@code write}, the key must have been written; alone, it must exist. */
+    /** Beside a request or write, that must name the key; alone, it must exist. */
     private boolean hasKey(String key) {
+        if (clauses.get(CheckKeyword.REQUEST).isPresent()) {
+            return observation.request().covers(key);
+        }
         if (clauses.get(CheckKeyword.WRITE).isPresent()) {
             return observation.call().words().contains(key);
         }
@@ -132,9 +166,20 @@ record ConditionEvaluator(
     }
 
     private boolean wasAt(String who) {
-        return observation
-                .call()
-                .at()
-                .equals(who.equals("leader") ? observation.scene().leader() : who);
+        return endpoint().equals(who.equals("leader") ? observation.scene().leader() : who);
+    }
+
+    private String endpoint() {
+        return observation.call().at() + observation.request().node(); // at most one is set
+    }
+
+    /** The answer that was right when the learner gave theirs. */
+    private String rightAnswer() {
+        return new LessonPlaceholders(observation.scene(), placeholders.values())
+                .expand(clauses.get(CheckKeyword.ANSWERED).orElse(""));
+    }
+
+    FactComparator facts() {
+        return new FactComparator(clauses, observation.scene(), base);
     }
 }

@@ -6,25 +6,41 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The values of placeholders: <code>{turtle1}</code>, <code>{leader}</code> and <code>{follower}
- * </code> are client URLs; each may end in {@code .peer}, {@code .name} or {@code .id}.
+ * </code> are client URLs; each may end in {@code .peer}, {@code .name}, {@code .term} or {@code
+ * .id}.
  *
  * @param values all other placeholders
  */
 public record LessonPlaceholders(ObservedLab lab, Map<String, String> values) {
     private static final Pattern NAME = Pattern.compile("\\{([a-z][a-z0-9.-]*)}");
     private static final Pattern NODE_PLACEHOLDER =
-            Pattern.compile("(turtle[1-9][0-9]?|leader|follower)(\\.peer|\\.name|\\.id|)");
-    private static final List<String> BUILT_IN = List.of("behind", "host", "scratch");
+            Pattern.compile("(turtle[1-9][0-9]?|leader|follower)(\\.peer|\\.name|\\.id|\\.term|)");
+    private static final List<String> BUILT_IN =
+            List.of(
+                    "behind",
+                    "host",
+                    "scratch",
+                    "endpoints",
+                    "peers",
+                    "clusters",
+                    "store-revision",
+                    "engine",
+                    "certs",
+                    "etcdutl",
+                    "newer-etcd",
+                    "newer-version");
 
     /** Returns a copy with the values captured from this history. */
     public LessonPlaceholders with(
-            Map<String, CapturePattern> captures, List<LessonObservation> history) {
+            Map<String, ValueCapture> captures, List<LessonObservation> history) {
         var all = new HashMap<>(values);
         captures.forEach((name, how) -> how.from(history).ifPresent(it -> all.put(name, it)));
         return new LessonPlaceholders(lab, all);
@@ -65,13 +81,28 @@ public record LessonPlaceholders(ObservedLab lab, Map<String, String> values) {
     }
 
     private Optional<String> value(String name) {
-        if (name.equals("behind")) {
-            return Optional.of(String.join(", ", lab.behind())).filter(it -> !it.isEmpty());
-        }
+
         var ofNode = NODE_PLACEHOLDER.matcher(name);
         return ofNode.matches()
                 ? node(ofNode.group(1)).flatMap(it -> part(it, ofNode.group(2)))
-                : Optional.ofNullable(values.get(name));
+                : Optional.ofNullable(values.get(name)).or(() -> ofLab(name));
+    }
+
+    private Optional<String> ofLab(String name) {
+        var value =
+                switch (name) {
+                    case "behind" -> String.join(", ", lab.behind());
+                    case "endpoints" -> ofNodes(ObservedLab.Node::client);
+                    case "peers" -> ofNodes(it -> it.name() + "=" + it.peer());
+                    case "clusters" -> String.valueOf(lab.clusters());
+                    case "store-revision" -> lab.fact(LabFact.REVISION).orElse("");
+                    default -> "";
+                };
+        return Optional.of(value).filter(it -> !it.isEmpty());
+    }
+
+    private String ofNodes(Function<ObservedLab.Node, String> part) {
+        return lab.nodes().stream().map(part).collect(Collectors.joining(","));
     }
 
     private Optional<ObservedLab.Node> node(String name) {
@@ -89,6 +120,7 @@ public record LessonPlaceholders(ObservedLab lab, Map<String, String> values) {
         return switch (part) {
             case ".peer" -> Optional.of(node.peer());
             case ".name" -> Optional.of(node.name());
+            case ".term" -> Optional.of(node.term()).filter(it -> it > 0).map(String::valueOf);
             case ".id" -> lab.member(node.name()).map(ObservedLab.Member::id);
             default -> Optional.of(node.client());
         };

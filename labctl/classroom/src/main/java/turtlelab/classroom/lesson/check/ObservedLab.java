@@ -2,7 +2,10 @@ package turtlelab.classroom.lesson.check;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * The state of a lab at one poll.
@@ -13,6 +16,7 @@ import java.util.Optional;
  * @param faults active faults, as {@code labctl fault list} prints them
  * @param keys the existing keys that the lesson checks
  * @param writeMillis write latency; {@link #NO_WRITE} if no write was tried or it failed
+ * @param facts further measurements, by {@link LabFact#key}
  */
 public record ObservedLab(
         List<Node> nodes,
@@ -21,12 +25,17 @@ public record ObservedLab(
         int clusters,
         List<String> faults,
         Map<String, String> keys,
-        long writeMillis) {
+        long writeMillis,
+        Map<String, String> facts) {
     public static final long NO_WRITE = -1;
 
     /** The state when no lab exists. */
     public static final ObservedLab NOTHING =
-            new ObservedLab(List.of(), "", List.of(), 0, List.of(), Map.of(), NO_WRITE);
+            new ObservedLab(List.of(), "", List.of(), 0, List.of(), Map.of(), NO_WRITE, Map.of());
+
+    public ObservedLab {
+        facts = Objects.requireNonNullElse(facts, Map.of()); // absent in older histories
+    }
 
     /** The state of a node. */
     public enum State {
@@ -68,6 +77,21 @@ public record ObservedLab(
 
     /** Returns a copy without the write latency, which differs at each poll. */
     public ObservedLab unmeasured() {
-        return new ObservedLab(nodes, leader, members, clusters, faults, keys, NO_WRITE);
+        return new ObservedLab(nodes, leader, members, clusters, faults, keys, NO_WRITE, facts);
+    }
+
+    public Optional<String> fact(LabFact fact, String... subjects) {
+        return Optional.ofNullable(facts.get(fact.key(subjects)));
+    }
+
+    /** Returns a copy with these facts added. */
+    public ObservedLab with(Map<String, String> more) {
+        var all = new TreeMap<>(facts);
+        all.putAll(more);
+        return new ObservedLab(nodes, leader, members, clusters, faults, keys, writeMillis, all);
+    }
+
+    List<String> names(Predicate<Node> which) {
+        return nodes.stream().filter(which).map(Node::name).toList();
     }
 }

@@ -2,6 +2,7 @@ package turtlelab.classroom.lesson.check;
 
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -16,6 +17,7 @@ public record RecordedCommand(List<String> words, int exit, String said, String 
     /** The placeholder for an observation without a command. */
     public static final RecordedCommand NONE = new RecordedCommand(List.of(), 0, "", "");
 
+    private static final List<String> ANSWER = List.of("lesson", "answer");
     private static final Set<String> WRITES = Set.of("put", "set", "mk", "del", "rm", "txn");
     private static final Pattern USAGE_ERROR = Pattern.compile("unknown flag|command needs|Usage:");
 
@@ -54,5 +56,14 @@ public record RecordedCommand(List<String> words, int exit, String said, String 
 
     boolean returned(String value) {
         return exit == 0 && said.lines().anyMatch(value::equals);
+    }
+
+    /** Records the learner's answer to a step's question. */
+    public static RecordedCommand answering(String text) {
+        return new RecordedCommand(ANSWER, 0, text.strip(), "");
+    }
+
+    Optional<String> answer() {
+        return words.equals(ANSWER) ? Optional.of(said) : Optional.empty();
     }
 }

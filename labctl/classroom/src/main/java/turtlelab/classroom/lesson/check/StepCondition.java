@@ -1,13 +1,15 @@
 package turtlelab.classroom.lesson.check;
 
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * A condition for completing a step.
  *
  * @param otherwise the message shown while it is unmet
+ * @param engine the only engine on which it applies
  */
-public record StepCondition(When when, Clauses clauses, String otherwise) {
+public record StepCondition(When when, Clauses clauses, String otherwise, Optional<String> engine) {
     /** At which moment of the step the clauses are true. */
     public enum When {
         /** At the last one. */

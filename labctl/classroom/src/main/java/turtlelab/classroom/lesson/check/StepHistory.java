@@ -10,7 +10,11 @@ import java.util.stream.IntStream;
  * @param observations never empty: the first is the start, the last is now
  */
 public record StepHistory(List<LessonObservation> observations, LessonPlaceholders placeholders) {
-    /** Returns the messages of the unmet conditions, in order. */
+    /** The end of the message of a violated {@code never} condition. */
+    public static final String DEAD_END =
+            "This step cannot be completed any more: `labctl lesson reset` starts over.";
+
+    /** Returns the feedback for the unmet conditions, in order; for a dead end, only that. */
     public List<String> unmet(List<StepCondition> conditions) {
         var unmet = new ArrayList<String>();
         int reached = -1;
@@ -25,11 +29,22 @@ public record StepHistory(List<LessonObservation> observations, LessonPlaceholde
                     || condition.when() == StepCondition.When.LATER) {
                 reached = found;
             }
-            if ((found < observations.size()) == (condition.when() == StepCondition.When.NEVER)) {
-                unmet.add(placeholders.expand(condition.otherwise()));
+            var message = placeholders.expand(condition.otherwise()) + " ";
+            boolean isFound = found < observations.size();
+            if (condition.when() == StepCondition.When.NEVER) {
+                if (isFound) {
+                    return List.of(message + DEAD_END);
+                }
+            } else if (!isFound) {
+                unmet.add((message + describe(condition.clauses())).strip());
             }
         }
         return unmet;
+    }
+
+    /** What was observed in place of these clauses; may be empty. */
+    public String describe(Clauses clauses) {
+        return new ObservationDescriber(this, clauses).describe();
     }
 
     /** Whether the clauses are true now. */

@@ -14,7 +14,8 @@ import turtlelab.classroom.lesson.check.StepCondition;
 final class ConditionParser {
     private static final List<String> KEYWORDS =
             Stream.of(CheckKeyword.values()).map(CheckKeyword::toString).toList();
-    private static final List<String> KEYS = List.of("now", "once", "later", "never", "else");
+    private static final List<String> KEYS =
+            List.of("now", "once", "later", "never", "else", "engine");
 
     private ConditionParser() {}
 
@@ -30,13 +31,17 @@ final class ConditionParser {
         var when = whens.getFirst();
         var body = yaml.get(when.toString());
         var clauses = when == StepCondition.When.NOW ? state(body) : past(body);
-        return new StepCondition(when, clauses, yaml.get("else").text());
+        return new StepCondition(
+                when,
+                clauses,
+                yaml.get("else").text(),
+                yaml.get("engine").map(it -> it.oneOf("engine", List.of("turtled", "etcd"))));
     }
 
     /** Parses clauses about the current state. */
     static Clauses state(LessonYaml yaml) {
         return clauses(
-                yaml, CheckKeyword::needsCommand, "'%s' is about a command: use it under 'once'");
+                yaml, CheckKeyword::needsEvent, "'%s' is about an event: use it under 'once'");
     }
 
     private static Clauses past(LessonYaml yaml) {
@@ -56,20 +61,31 @@ final class ConditionParser {
         if (values.isEmpty()) {
             throw yaml.error("the condition is empty: add a clause such as { healthy: 3 }");
         }
+        if (values.containsKey(CheckKeyword.RESULT)
+                && !values.getOrDefault(CheckKeyword.REQUEST, "")
+                        .matches("get|put|del|txn|write")) {
+            throw yaml.get("result")
+                    .error("only key-value requests have a result: check the effect instead");
+        }
         return new Clauses(Map.copyOf(values));
     }
 
     private static String value(CheckKeyword keyword, LessonYaml all) {
         var yaml = all.get(keyword.toString());
-        var wanted = keyword.validate(yaml.text());
-        if (wanted.isPresent()) {
-            throw yaml.error("%s: '%s' is not %s".formatted(keyword, yaml.text(), wanted.get()));
-        }
+        var value = valid(keyword, yaml);
         var companions = keyword.companions().stream().map(CheckKeyword::toString).toList();
         if (!companions.isEmpty() && Collections.disjoint(companions, all.keys())) {
             throw yaml.error(
                     "'%s' needs '%s' beside it"
                             .formatted(keyword, String.join("' or '", companions)));
+        }
+        return value;
+    }
+
+    static String valid(CheckKeyword keyword, LessonYaml yaml) {
+        var wanted = keyword.validate(yaml.text());
+        if (wanted.isPresent()) {
+            throw yaml.error("%s: '%s' is not %s".formatted(keyword, yaml.text(), wanted.get()));
         }
         return yaml.text();
     }

@@ -1,99 +1,144 @@
 package turtlelab.classroom.lesson.format;
 
 import java.util.List;
-import java.util.Set;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import turtlelab.classroom.lesson.LessonLine;
-import turtlelab.classroom.lesson.check.RecordedCommand;
 
-/** A parser for solution lines: labctl commands that act on the lab and start no other program. */
-final class LessonLineParser {
-    private static final List<String> COMMANDS =
-            List.of(
-                    ("up down start stop restart kill pause resume add replace status logs config"
-                                    + " doctor fault check time ctl quorum what-if join discovery"
-                                    + " dns dns-cluster auto certs incident")
-                            .split(" ", -1));
-    private static final List<String> SERVICES = List.of("dns serve", "discovery serve");
-
-    /** The etcdctl commands that run a program, never exit, or write files. */
-    private static final Set<String> FORBIDDEN_CTL =
-            Set.of("lock", "elect", "watch", "exec-watch", "make-mirror", "snapshot");
-
-    private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|([^\\s'\"]+)");
+/** A parser for a lesson's commands. It knows a few shell idioms, but no shell ever reads them. */
+public final class LessonLineParser {
+    private static final Pattern PART = Pattern.compile("'[^']*'|\"[^\"]*\"");
+    private static final Pattern WORD = Pattern.compile("(?:" + PART + "|[^\\s'\"]++)++");
     private static final Pattern SHELL_SYNTAX = Pattern.compile("[|&;<>`$]");
+    private static final Pattern PIPED = Pattern.compile("printf '([^'%]*)' \\| (.*)");
+    private static final Pattern CURL =
+            Pattern.compile("curl -s (\\S+/(?:metrics|health|version))(?: \\| grep (\\w+))?");
+    private static final List<String> KINDS =
+            List.of("run", "fails", "until", "background", "answer", "input", "input-kb");
+    private static final int MAX_INPUT_KB = 2000;
 
     private LessonLineParser() {}
+
+    /** Parses a command in a step's text; empty if a lesson may not run it. */
+    public static Optional<LessonLine> ofText(String text) {
+        try {
+            return Optional.of(parse(text, false, ""));
+        } catch (RefusedLineException _) {
+            return Optional.empty();
+        }
+    }
 
     static List<LessonLine> all(LessonYaml yaml) {
         return yaml.items().stream().map(LessonLineParser::line).toList();
     }
 
     static LessonLine.Run service(LessonYaml yaml) {
-        var args = args(yaml);
-        if (SERVICES.stream().noneMatch(String.join(" ", args)::startsWith)) {
+        if (!yaml.text().matches("labctl +(dns|discovery) +serve.*")) {
             throw yaml.error("only `labctl dns serve` and `labctl discovery serve` can serve");
         }
-        return new LessonLine.Run(args, false, "");
+        yaml.validate(() -> neverExits(args(yaml.text())));
+        return new LessonLine.Run(args(yaml.text()), false, "");
     }
 
     private static LessonLine line(LessonYaml yaml) {
         if (yaml.isText()) {
-            return run(yaml, false, "");
+            return command(yaml, "run", "");
         }
-        yaml.allow(List.of("run", "fails", "until", "input"));
-        var kinds = yaml.keys().stream().filter(it -> !it.equals("input")).toList();
+        yaml.allow(KINDS);
+        var kinds = yaml.keys().stream().filter(it -> !it.startsWith("input")).toList();
         if (kinds.size() != 1) {
-            throw yaml.error("a line has one of run, fails and until");
+            throw yaml.error("a line has one of run, fails, until, background and answer");
         }
         var kind = kinds.getFirst();
-        var input = yaml.get("input").map(LessonYaml::text).orElse("");
-        return kind.equals("until")
-                ? new LessonLine.Until(ConditionParser.state(yaml.get(kind)))
-                : run(yaml.get(kind), kind.equals("fails"), input);
+        return switch (kind) {
+            case "until" -> new LessonLine.Until(ConditionParser.state(yaml.get(kind)));
+            case "answer" -> new LessonLine.Answer(yaml.get(kind).text());
+            default -> command(yaml.get(kind), kind, input(yaml));
+        };
     }
 
-    private static LessonLine.Run run(LessonYaml yaml, boolean fails, String input) {
-        var args = args(yaml);
-        if (SERVICES.stream().anyMatch(String.join(" ", args)::startsWith)) {
-            throw yaml.error("this command never exits: put it under 'serve' in 'start'");
-        }
-        var refused =
-                RecordedCommand.beforeKeys(args).stream()
-                        .filter(FORBIDDEN_CTL::contains)
-                        .findFirst();
-        if (args.getFirst().equals("ctl") && refused.isPresent()) {
-            throw yaml.error(
-                    "'%s' may reach beyond the lab and is not allowed: remove it"
-                            .formatted(refused.get()));
-        }
-        return new LessonLine.Run(args, fails, input);
+    private static String input(LessonYaml yaml) {
+        return yaml.get("input").map(LessonYaml::text).orElse("")
+                + "x"
+                        .repeat(
+                                yaml.get("input-kb")
+                                        .map(it -> 1000 * it.number(1, MAX_INPUT_KB))
+                                        .orElse(0));
     }
 
-    private static List<String> args(LessonYaml yaml) {
-        var text = yaml.text();
-        var unquoted = text.replaceAll("'[^']*'|\"[^\"]*\"", "");
+    private static LessonLine command(LessonYaml yaml, String kind, String input) {
+        try {
+            return parse(
+                    yaml.text() + (kind.equals("background") ? " &" : ""),
+                    kind.equals("fails"),
+                    input);
+        } catch (RefusedLineException e) {
+            throw yaml.error(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static LessonLine parse(String text, boolean fails, String input) {
+        var curl = CURL.matcher(text);
+        if (curl.matches() && !fails) {
+            LessonScope.UNEXPANDED.checkAddresses(curl.group(1));
+            return new LessonLine.HttpGet(
+                    curl.group(1), Objects.requireNonNullElse(curl.group(2), ""));
+        }
+        var piped = PIPED.matcher(text);
+        if (piped.matches() && input.isEmpty()) {
+            return parse(piped.group(2), fails, piped.group(1).replace("\\n", "\n"));
+        }
+        var run = new LessonLine.Run(args(text.replaceAll("^time | &$", "")), fails, input);
+        boolean isClient = run.command().matches("ctl|etcdctl");
+        boolean inBackground = text.endsWith(" &");
+        if (neverExits(run.args()) && !inBackground) {
+            throw new RefusedLineException(
+                    "this command never exits: put it under "
+                            + (isClient ? "'background'" : "'serve' in 'start'"));
+        }
+        if (inBackground && !isClient) {
+            throw new RefusedLineException("only etcdctl and `labctl ctl` run in the background");
+        }
+        return inBackground
+                ? new LessonLine.Background(run)
+                : text.startsWith("time ") ? new LessonLine.Timed(run) : run;
+    }
+
+    private static boolean neverExits(List<String> args) {
+        return new LessonCommandPolicy(LessonScope.UNEXPANDED).check(args);
+    }
+
+    private static List<String> args(String text) {
+        var unquoted = PART.matcher(text).replaceAll("");
         if (unquoted.contains("'") || unquoted.contains("\"")) {
-            throw yaml.error("a quote is not closed: close it");
+            throw new RefusedLineException("a quote is not closed: close it");
         }
         if (SHELL_SYNTAX.matcher(unquoted).find()) {
-            throw yaml.error("no shell reads this line: write one command, without | & ; < > $");
+            throw new RefusedLineException(
+                    "no shell reads this line: write one command, without | & ; < > $");
         }
         var args =
-                WORD.matcher(text)
+                WORD.matcher(text.replaceFirst("^\\{etcdutl}", "etcdutl"))
                         .results()
-                        .map(it -> it.group().replaceAll("^['\"]|['\"]$", ""))
+                        .map(it -> unquote(it.group()))
                         .toList();
+        if (args.size() > 1 && LessonCommandPolicy.CLIENTS.contains(args.getFirst())) {
+            return args;
+        }
         if (args.size() < 2 || !args.getFirst().equals("labctl")) {
-            throw yaml.error("a line is a command of labctl, such as `labctl kill leader`");
-        }
-        if (!COMMANDS.contains(args.get(1))) {
-            throw yaml.error(
-                    InvalidLessonException.unknown("command for a lesson", args.get(1), COMMANDS));
-        }
-        if (args.stream().anyMatch(it -> it.matches("--(lab|seat)(=.*)?"))) {
-            throw yaml.error("a lesson acts on the learner's lab: leave out --lab and --seat");
+            throw new RefusedLineException(
+                    "a line is a command of labctl, etcdctl, etcdutl or kubectl");
         }
         return args.subList(1, args.size());
+    }
+
+    private static String unquote(String word) {
+        return PART.matcher(word)
+                .replaceAll(
+                        it ->
+                                Matcher.quoteReplacement(
+                                        it.group().substring(1, it.group().length() - 1)));
     }
 }

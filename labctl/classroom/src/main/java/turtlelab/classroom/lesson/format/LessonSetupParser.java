@@ -11,8 +11,18 @@ final class LessonSetupParser {
     private static final int MAX_NODES = 9;
     private static final List<String> KEYS =
             List.of(
-                    "serve", "first", "engine", "relay", "nodes", "waiting", "keys", "leader",
-                    "then");
+                    "serve",
+                    "first",
+                    "engine",
+                    "relay",
+                    "nodes",
+                    "waiting",
+                    "keys",
+                    "leader",
+                    "then",
+                    "tls",
+                    "settings",
+                    "fill");
 
     private LessonSetupParser() {}
 
@@ -25,12 +35,17 @@ final class LessonSetupParser {
         return new LessonSetup(
                 yaml.get("serve").items().stream().map(LessonLineParser::service).toList(),
                 LessonLineParser.all(yaml.get("first")),
-                choice(yaml, "engine", List.of("turtled", "etcd")),
+                yaml.get("engine")
+                        .map(it -> it.oneOf("engine", List.of("turtled", "etcd")))
+                        .orElse(""),
                 choice(yaml, "relay", List.of("peers", "all", "none")),
+                choice(yaml, "tls", List.of("false", "true")).equals("true"),
+                settings(yaml.get("settings")),
                 nodes,
                 waiting(yaml.get("waiting"), nodes),
                 yaml.get("keys").texts(),
                 yaml.get("leader").map(it -> it.oneOf("running node", names(nodes))),
+                yaml.get("fill").map(LessonYaml::text),
                 LessonLineParser.all(yaml.get("then")));
     }
 
@@ -54,13 +69,17 @@ final class LessonSetupParser {
             if (!name.equals("turtle" + number)) {
                 throw node.error("nodes are numbered consecutively: call this one turtle" + number);
             }
-            for (var flag : node.keys()) {
-                if (!flag.matches("[a-z][a-z0-9-]*") || flag.matches(".*-(dir|file)")) {
-                    throw node.get(flag).error("use a flag of turtled that names no file");
-                }
-            }
-            waiting.add(node.texts());
+            waiting.add(settings(node));
         }
         return List.copyOf(waiting);
+    }
+
+    private static Map<String, String> settings(LessonYaml yaml) {
+        var settings = yaml.texts();
+        settings.forEach(
+                (flag, value) ->
+                        yaml.get(flag)
+                                .validate(() -> LessonScope.UNEXPANDED.checkSetting(flag, value)));
+        return settings;
     }
 }

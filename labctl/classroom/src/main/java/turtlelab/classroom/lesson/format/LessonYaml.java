@@ -133,4 +133,13 @@ record LessonYaml(String file, YamlTree tree, String path, JsonNode node, List<S
     private String name() {
         return "'" + path.replaceAll(".*\\.|\\[[0-9]+]", "") + "'";
     }
+
+    /** Runs a check, and reports its refusal at this line. */
+    void validate(Runnable check) {
+        try {
+            check.run();
+        } catch (RefusedLineException e) {
+            throw error(String.valueOf(e.getMessage()));
+        }
+    }
 }

@@ -1,12 +1,11 @@
 package turtlelab.classroom.lesson.format;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import turtlelab.classroom.lesson.Lesson;
-import turtlelab.classroom.lesson.LessonStep;
-import turtlelab.classroom.lesson.check.CapturePattern;
+import turtlelab.classroom.lesson.LessonRequirement;
 
 /**
  * The unparsed files of one lesson.
@@ -28,9 +27,10 @@ public record RawLesson(String folder, String location, Map<String, String> file
     static final String FILE = "lesson\\.yaml|text(\\.[a-z]{2,3})?\\.md";
 
     private static final List<String> LESSON_KEYS =
-            List.of("title", "goal", "minutes", "after", "start", "learn", "steps", "why");
-    private static final List<String> STEP_KEYS =
-            List.of("name", "start", "predict", "check", "hints", "solve");
+            List.of(
+                    "title", "goal", "minutes", "after", "start", "learn", "steps", "why", "track",
+                    "needs");
+
     private static final int MAX_MINUTES = 240;
 
     /** The name of the lesson: that of its folder without the number. */
@@ -65,12 +65,16 @@ public record RawLesson(String folder, String location, Map<String, String> file
         return new Lesson(
                 name(),
                 root.get("title").text(),
+                root.get("track").map(LessonYaml::text).orElse(""),
+                root.get("needs").items().stream()
+                        .map(RawLesson::requirement)
+                        .collect(Collectors.toSet()),
                 root.get("goal").text(),
                 root.get("minutes").number(1, MAX_MINUTES),
                 root.get("after").map(LessonYaml::text).map(RawLesson::withoutNumber),
                 LessonSetupParser.read(root.get("start")),
-                captures(root.get("learn")),
-                steps.stream().map(step -> step(step, lessonText)).toList(),
+                CaptureParser.all(root.get("learn")),
+                steps.stream().map(step -> LessonStepParser.read(step, lessonText)).toList(),
                 root.get("why").text());
     }
 
@@ -91,7 +95,7 @@ public record RawLesson(String folder, String location, Map<String, String> file
     private static List<String> names(List<LessonYaml> steps) {
         var names = new ArrayList<String>();
         for (var step : steps) {
-            step.allow(STEP_KEYS);
+            step.allow(LessonStepParser.KEYS);
             var name = step.get("name");
             if (names.contains(name.text())) {
                 throw name.error("two steps are called '%s': rename one".formatted(name.text()));
@@ -101,38 +105,9 @@ public record RawLesson(String folder, String location, Map<String, String> file
         return names;
     }
 
-    private static Map<String, CapturePattern> captures(LessonYaml all) {
-        var captures = new HashMap<String, CapturePattern>();
-        for (var name : all.keys()) {
-            var yaml = all.get(name);
-            yaml.allow(List.of("ran", "said"));
-            if (!yaml.get("said").text().contains(CapturePattern.MARKER)) {
-                throw yaml.get("said").error("write {} in place of the value to capture");
-            }
-            captures.put(name, new CapturePattern(yaml.get("ran").text(), yaml.get("said").text()));
-        }
-        return Map.copyOf(captures);
-    }
-
-    private static LessonStep step(LessonYaml yaml, LessonText lessonText) {
-        var name = yaml.get("name").text();
-        var _ = yaml.get("solve").nonEmptyItems();
-        return new LessonStep(
-                name,
-                lessonText.of(name).orElseThrow(),
-                lessonText.of(name + LessonText.RECORDED),
-                yaml.get("start").map(LessonSetupParser::read),
-                yaml.get("predict").map(RawLesson::question),
-                yaml.get("check").nonEmptyItems().stream().map(ConditionParser::condition).toList(),
-                yaml.get("hints").items().stream().map(LessonYaml::text).toList(),
-                LessonLineParser.all(yaml.get("solve")));
-    }
-
-    private static LessonStep.Question question(LessonYaml yaml) {
-        yaml.allow(List.of("ask", "answers", "right", "because"));
-        var answers = yaml.get("answers").nonEmptyItems().stream().map(LessonYaml::text).toList();
-        int right = answers.indexOf(yaml.get("right").oneOf("answer", answers)) + 1;
-        return new LessonStep.Question(
-                yaml.get("ask").text(), answers, right, yaml.get("because").text());
+    private static LessonRequirement requirement(LessonYaml yaml) {
+        var all = List.of(LessonRequirement.values());
+        var names = all.stream().map(String::valueOf).toList();
+        return all.get(names.indexOf(yaml.oneOf("requirement", names)));
     }
 }

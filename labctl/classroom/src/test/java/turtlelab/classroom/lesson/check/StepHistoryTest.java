@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import turtlelab.classroom.lesson.format.LessonFixtures;
 
@@ -98,7 +99,7 @@ class StepHistoryTest {
                         List.of("ctl", "put"), 128, "Error: put command needs 1 argument", "");
         assertThat(
                         meets(
-                                history(new LessonObservation(0, command, HEALTHY)),
+                                history(LessonObservation.of(0, command, HEALTHY)),
                                 "once: { write: not ok }"))
                 .isFalse();
     }
@@ -108,7 +109,7 @@ class StepHistoryTest {
         var words = List.of("ctl", "get", "a", "--consistency=s");
         var history =
                 history(
-                        new LessonObservation(
+                        LessonObservation.of(
                                 0, new RecordedCommand(words, 0, "a\nhello\n", "turtle1"), CUT));
         var read = "once: { read: a, answer: hello, serializable: true, at: turtle1 }";
         assertThat(meets(history, read)).isTrue();
@@ -122,7 +123,7 @@ class StepHistoryTest {
         var command =
                 new RecordedCommand(List.of("check", "--sin=x"), 7, "Verdict:\n  broken.", "");
         var words = "once: { ran: check --sin x, exit: 7, said: 'Verdict: broken' }";
-        assertThat(meets(history(new LessonObservation(0, command, HEALTHY)), words)).isTrue();
+        assertThat(meets(history(LessonObservation.of(0, command, HEALTHY)), words)).isTrue();
     }
 
     @Test
@@ -141,9 +142,91 @@ class StepHistoryTest {
         assertThat(placeholders.canExpand("{turtle9}")).isFalse();
     }
 
+    @Test
+    void feedbackNamesOnlyWhatDiffers() {
+        assertThat(feedback(history(seen(CUT)), now("running: 3, healthy: 3")))
+                .containsExactly("no 0 Observed: healthy: turtle2, turtle3.");
+    }
+
+    @Test
+    void aDeadEndHidesOtherAdviceAndSaysHowToReset() {
+        assertThat(
+                        feedback(
+                                history(seen(DOWN), seen(CUT)),
+                                now("healthy: 3"),
+                                "never: { leader: none }"))
+                .singleElement()
+                .asString()
+                .startsWith("no 1")
+                .contains("labctl lesson reset");
+    }
+
+    @Test
+    void anAnswerIsGradedByTheStateInWhichItWasGivenAndNotRevealed() {
+        var asked = "once: { answered: '{leader.name}' }";
+        var answer = RecordedCommand.answering(" Turtle2 ");
+
+        assertThat(meets(history(LessonObservation.of(0, answer, CUT), seen(HEALTHY)), asked))
+                .isTrue();
+        assertThat(feedback(history(LessonObservation.of(0, answer, HEALTHY), seen(CUT)), asked))
+                .containsExactly("no 0 Observed: you answered Turtle2.");
+    }
+
+    @Test
+    void aCommandThatReachedNoNodeIsNoRequest() {
+        var failedPut = "once: { request: put, result: not ok }";
+
+        assertThat(meets(history(ran(HEALTHY, 1, "ctl put a 1")), failedPut)).isFalse();
+        assertThat(meets(served("Put", false, "key:\"a\" value_size:1 "), failedPut)).isTrue();
+        assertThat(meets(served("Put", true, "key:\"a\" value_size:1 "), failedPut)).isFalse();
+    }
+
+    @Test
+    void aRangeCountsForEachKeyInIt() {
+        var prefix = served("Range", true, "key:\"\\303\\251\" range_end:\"\\303\\252\" ");
+
+        assertThat(meets(prefix, "once: { request: get, key: été, at: turtle1 }")).isTrue();
+        assertThat(meets(prefix, "once: { request: get, key: ê }")).isFalse();
+        assertThat(meets(prefix, "once: { request: get, serializable: true }")).isFalse();
+    }
+
+    @Test
+    void onlyAComparisonWithTheTokenIsAFence() {
+        var fenced = "once: { request: put, key: b, guard: lock = 2 }";
+        var txn = "compare:<%s > success:<request_put:<key:\"b\" value_size:2 >> failure:<>";
+
+        assertThat(
+                        Stream.of(
+                                        "target:MOD key:\"lock\" mod_revision:2",
+                                        "target:CREATE key:\"lock\" create_revision:2",
+                                        "target:MOD key:\"lock\" mod_revision:22",
+                                        "result:LESS target:MOD key:\"lock\" mod_revision:2",
+                                        "target:VALUE key:\"nonsense\" value_size:1")
+                                .map(
+                                        it ->
+                                                meets(
+                                                        served("Txn", true, txn.replace("%s", it)),
+                                                        fenced)))
+                .containsExactly(true, true, false, false, false);
+    }
+
+    @Test
+    void aMetricMustBeKnownAndFitAtEveryRunningNode() {
+        var history = history(seen(HEALTHY.with(Map.of(LabFact.METRIC.key("turtle1", "m"), "5"))));
+
+        assertThat(meets(history, now("metric: m, amount: at most 5, node: turtle1"))).isTrue();
+        assertThat(meets(history, now("metric: m, amount: at most 4, node: turtle1"))).isFalse();
+        assertThat(meets(history, now("metric: m, amount: at most 5"))).isFalse();
+    }
+
+    private static StepHistory served(String method, boolean ok, String content) {
+        return history(
+                LessonObservation.of(
+                        0, new ServedRequest("turtle1", method, ok, content), HEALTHY));
+    }
+
     private static LessonObservation output(String text) {
-        return new LessonObservation(
-                0, new RecordedCommand(List.of("check"), 0, text, ""), HEALTHY);
+        return LessonObservation.of(0, new RecordedCommand(List.of("check"), 0, text, ""), HEALTHY);
     }
 
     private static String now(String words) {
@@ -154,13 +237,23 @@ class StepHistoryTest {
         return unmet(history, condition).isEmpty();
     }
 
-    private static List<String> unmet(StepHistory history, String... conditions) {
+    private static List<String> feedback(StepHistory history, String... conditions) {
         var check =
                 IntStream.range(0, conditions.length)
                         .mapToObj(i -> "{ %s, else: no %d }".formatted(conditions[i], i))
                         .collect(Collectors.joining(", "));
+        var question = check.contains("answered") ? "\n    question: { ask: Who }" : "";
         return history.unmet(
-                LessonFixtures.with(LessonFixtures.CONDITION, check).parse().step(1).check());
+                LessonFixtures.with(LessonFixtures.CONDITION + "]", check + "]" + question)
+                        .parse()
+                        .step(1)
+                        .check());
+    }
+
+    private static List<String> unmet(StepHistory history, String... conditions) {
+        return feedback(history, conditions).stream()
+                .map(it -> it.replaceFirst(" Observed: .*", ""))
+                .toList();
     }
 
     private static StepHistory history(LessonObservation... moments) {
@@ -172,7 +265,7 @@ class StepHistoryTest {
     }
 
     private static LessonObservation ran(ObservedLab observedLab, int exit, String words) {
-        return new LessonObservation(
+        return LessonObservation.of(
                 0, new RecordedCommand(List.of(words.split(" ", -1)), exit, "", ""), observedLab);
     }
 
@@ -193,6 +286,13 @@ class StepHistoryTest {
                         new ObservedLab.Member("a1", "turtle1", false),
                         new ObservedLab.Member("b2", "turtle2", true));
         return new ObservedLab(
-                nodes, leader, members, 1, List.of(faults), Map.of(), ObservedLab.NO_WRITE);
+                nodes,
+                leader,
+                members,
+                1,
+                List.of(faults),
+                Map.of(),
+                ObservedLab.NO_WRITE,
+                Map.of());
     }
 }

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import turtlelab.classroom.lesson.LessonLine;
+import turtlelab.classroom.lesson.LessonStep;
 
 class RawLessonTest {
     @Test
@@ -54,7 +55,7 @@ class RawLessonTest {
 
     @Test
     void aConditionThatCouldNeverBeMetOrAsksNothingIsRefused() {
-        refused("healthy: 2", "write: ok", "lesson.yaml:8: 'write' is about a command");
+        refused("healthy: 2", "write: ok", "lesson.yaml:8: 'write' is about an event");
         refused("healthy: 2", "value: x", "lesson.yaml:8: 'value' needs 'key' beside it");
         refused("healthy: 2", "", "lesson.yaml:8: the condition is empty");
     }
@@ -93,7 +94,7 @@ class RawLessonTest {
     @Test
     void quotesKeepAWordTogetherAndAKeyMayBeCalledLock() {
         var lesson = LessonFixtures.with("kill leader", "ctl put lock 'a; b'").parse();
-        assertThat(lesson.step(1).solve())
+        assertThat(lesson.step(1).lines(LessonStep.Variant.SOLVE))
                 .containsExactly(
                         new LessonLine.Run(List.of("ctl", "put", "lock", "a; b"), false, ""));
     }

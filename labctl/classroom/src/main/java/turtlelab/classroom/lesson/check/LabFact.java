@@ -1,0 +1,49 @@
+package turtlelab.classroom.lesson.check;
+
+/** A kind of measurement in {@link ObservedLab#facts}. One that could not be taken is absent. */
+public enum LabFact {
+    /** By node. */
+    PID("pid"),
+    /** By node. */
+    VERSION("version"),
+    /** By node: {@code in}, {@code out} or {@code both}, if all its peer links are cut that way. */
+    CUT("cut"),
+    CUT_LINKS("cut-links"),
+    /** By node: present if fsync latency is injected. */
+    SLOW_DISK("slow-disk"),
+    /** By node and text: present if the node logged it since the previous observation. */
+    LOGGED("logged"),
+    /** By node and metric selector. */
+    METRIC("metric"),
+    ALARM("alarm"),
+    REVISION("revision"),
+    /** By key. */
+    MOD_REVISION("mod-revision"),
+    /** By key: the value before the current one. */
+    PREVIOUS("previous"),
+    /** By key: whether it has a lease. */
+    LEASED("leased"),
+    /** By prefix: the number of keys. */
+    KEY_COUNT("key-count"),
+    /** The ID of the lease with the longest remaining TTL. */
+    LEASE("lease"),
+    /** By access probe: {@code allowed}, {@code denied} or {@code failed}. */
+    ACCESS("access"),
+    SNAPSHOTS("snapshots"),
+    /** The days left on the node certificate that expires first; 0 if one is invalid. */
+    CERTIFICATE_DAYS("certificate-days"),
+    /** The config maps in kube-apiserver's watch cache, separated by spaces. */
+    CONFIG_MAPS("configmaps"),
+    INCIDENT("incident");
+
+    private final String storedName;
+
+    LabFact(String storedName) {
+        this.storedName = storedName;
+    }
+
+    /** The key of this fact about these subjects. */
+    public String key(String... subjects) {
+        return storedName + ":" + String.join(" ", subjects);
+    }
+}

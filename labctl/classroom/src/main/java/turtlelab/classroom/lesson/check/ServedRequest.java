@@ -1,0 +1,110 @@
+package turtlelab.classroom.lesson.check;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A v3 request that a node has served, for any client.
+ *
+ * @param method the gRPC method, such as {@code Put}
+ * @param ok whether a key-value request got a response without an error
+ * @param content a key-value request in protobuf text, without values
+ */
+public record ServedRequest(String node, String method, boolean ok, String content) {
+    /** The placeholder for an observation without a request. */
+    public static final ServedRequest NONE = new ServedRequest("", "", false, "");
+
+    /** The gRPC methods, by the names that lessons use. */
+    static final Map<String, String> METHODS =
+            Map.ofEntries(
+                    Map.entry("get", "Range"),
+                    Map.entry("put", "Put"),
+                    Map.entry("del", "DeleteRange"),
+                    Map.entry("txn", "Txn"),
+                    Map.entry("compaction", "Compact"),
+                    Map.entry("defrag", "Defragment"),
+                    Map.entry("move-leader", "MoveLeader"),
+                    Map.entry("lease grant", "LeaseGrant"),
+                    Map.entry("lease revoke", "LeaseRevoke"),
+                    Map.entry("member add", "MemberAdd"),
+                    Map.entry("member remove", "MemberRemove"),
+                    Map.entry("member promote", "MemberPromote"));
+
+    private static final String QUOTED = "\"((?:[^\"\\\\]++|\\\\.)*+)\"";
+    private static final Pattern RANGE =
+            Pattern.compile("(?:^|request_\\w+:<)key:" + QUOTED + "(?: range_end:" + QUOTED + ")?");
+    private static final Pattern REVISION_COMPARE =
+            Pattern.compile(
+                    "compare:<target:(?:MOD|CREATE) key:" + QUOTED + " \\w+_revision:(\\d+)");
+    private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3}|.)");
+
+    /** Whether it is of this kind. A transaction also counts as the operations in it. */
+    boolean is(String kind) {
+        return method.equals(METHODS.get(kind))
+                || switch (kind) {
+                    case "write" -> is("put") || is("del");
+                    case "put" -> content.contains("request_put:<");
+                    case "del" -> content.contains("request_delete_range:<");
+                    case "get" -> content.contains("request_range:<");
+                    default -> false;
+                };
+    }
+
+    /** Whether it reads or writes this key, alone or in a range. */
+    boolean covers(String key) {
+        return RANGE.matcher(content)
+                .results()
+                .anyMatch(
+                        it -> {
+                            var from = unescape(it.group(1));
+                            var end = it.group(2) == null ? from + "\0" : unescape(it.group(2));
+                            return from.compareTo(key) <= 0
+                                    && (end.equals("\0") || key.compareTo(end) < 0);
+                        });
+    }
+
+    boolean isSerializable() {
+        return content.contains(" serializable:true");
+    }
+
+    /** Its comparisons of a key's create or mod revision, each as {@code KEY = REVISION}. */
+    List<String> guards() {
+        return REVISION_COMPARE
+                .matcher(content)
+                .results()
+                .map(it -> unescape(it.group(1)) + " = " + it.group(2))
+                .toList();
+    }
+
+    /** A phrase for the learner. */
+    String describe() {
+        var keys =
+                RANGE.matcher(content)
+                        .results()
+                        .map(it -> " of `" + it.group(1).replace('`', '\'') + "`")
+                        .findFirst();
+        return (isSerializable() ? "a serializable " : "a ")
+                + method
+                + keys.orElse("")
+                + " at "
+                + node
+                + (content.isEmpty() ? "" : ok ? " (answered)" : " (failed)");
+    }
+
+    private static String unescape(String text) {
+        var bytes =
+                ESCAPE.matcher(text)
+                        .replaceAll(
+                                it ->
+                                        Matcher.quoteReplacement(
+                                                it.group(1).matches("[0-3][0-7]{2}|[nrt]")
+                                                        ? it.group().translateEscapes()
+                                                        : it.group(1)));
+        return new String(bytes.getBytes(StandardCharsets.ISO_8859_1), UTF_8);
+    }
+}

@@ -1,0 +1,72 @@
+package turtlelab.classroom.lesson.format;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import turtlelab.classroom.lesson.LessonStep;
+import turtlelab.classroom.lesson.check.CheckKeyword;
+
+/** A parser for one step of a lesson. */
+final class LessonStepParser {
+    static final List<String> KEYS =
+            List.of(
+                    "name",
+                    "start",
+                    "before",
+                    "predict",
+                    "question",
+                    "check",
+                    "hints",
+                    "solve",
+                    "alternative",
+                    "wrong",
+                    "undo");
+
+    private LessonStepParser() {}
+
+    static LessonStep read(LessonYaml yaml, LessonText lessonText) {
+        var name = yaml.get("name").text();
+        var _ = yaml.get("solve").nonEmptyItems();
+        var check =
+                yaml.get("check").nonEmptyItems().stream().map(ConditionParser::condition).toList();
+        boolean gradesAnswer =
+                check.stream().anyMatch(it -> it.clauses().get(CheckKeyword.ANSWERED).isPresent());
+        if (gradesAnswer != yaml.get("question").isPresent()) {
+            throw yaml.get("check")
+                    .error("'question' and a clause 'answered' belong together: add the other");
+        }
+        return new LessonStep(
+                name,
+                lessonText.of(name).orElseThrow(),
+                lessonText.of(name + LessonText.RECORDED),
+                yaml.get("start").map(LessonSetupParser::read),
+                LessonLineParser.all(yaml.get("before")),
+                yaml.get("predict").map(LessonStepParser::prediction),
+                yaml.get("question").map(LessonStepParser::question),
+                check,
+                texts(yaml.get("hints").items()),
+                Stream.of(LessonStep.Variant.values())
+                        .collect(
+                                Collectors.toMap(
+                                        it -> it,
+                                        it -> LessonLineParser.all(yaml.get(it.toString())))));
+    }
+
+    private static LessonStep.Question prediction(LessonYaml yaml) {
+        yaml.allow(List.of("ask", "answers", "right", "because"));
+        var answers = texts(yaml.get("answers").nonEmptyItems());
+        int right = answers.indexOf(yaml.get("right").oneOf("answer", answers)) + 1;
+        return new LessonStep.Question(
+                yaml.get("ask").text(), answers, right, yaml.get("because").text());
+    }
+
+    private static LessonStep.LiveQuestion question(LessonYaml yaml) {
+        yaml.allow(List.of("ask", "choices"));
+        return new LessonStep.LiveQuestion(
+                yaml.get("ask").text(), texts(yaml.get("choices").items()));
+    }
+
+    private static List<String> texts(List<LessonYaml> items) {
+        return items.stream().map(LessonYaml::text).toList();
+    }
+}
