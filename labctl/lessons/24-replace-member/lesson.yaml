@@ -1,0 +1,65 @@
+title: Replace a failed member
+goal: You can replace a member with etcdctl, without risking the quorum.
+track: Operate etcd
+minutes: 10
+after: quorum
+start:
+  nodes: 3
+  leader: turtle1
+  keys: { greeting: hello }
+  then: [labctl fault add wipe turtle3]
+steps:
+  - name: remove
+    predict:
+      ask: Which comes first?
+      answers: [adding the new voter, removing the failed member]
+      right: removing the failed member
+      because: >-
+        A fourth voter would raise the quorum to three while only two run. If the new one then failed
+        to start, writes would stop, and you could not even remove it.
+    check:
+      - now: { node: turtle3, is: not member, voters: 2, healthy: 2 }
+        else: Remove the failed member, and keep the other two running.
+    hints: ["`member remove` takes the ID from the first column of `member list`."]
+    solve:
+      - etcdctl --endpoints {turtle1} member remove {turtle3.id}
+    alternative:
+      - etcdctl --endpoints {turtle2} member remove {turtle3.id} -w json
+    wrong:
+      - fails: etcdctl --endpoints {turtle1} member add turtle3 --peer-urls {turtle3.peer}
+  - name: add
+    check:
+      - now: { node: turtle3, is: member }
+        else: No member has the peer URL {turtle3.peer}. If you added another, remove it first.
+      - now: { node: turtle3, is: healthy }
+        else: turtle3 is added. Start it.
+    hints: ["If the cluster answers `unhealthy cluster`, wait five seconds and try again."]
+    solve:
+      - etcdctl --endpoints {turtle1} member add turtle3 --learner --peer-urls {turtle3.peer}
+      - labctl start turtle3
+    alternative:
+      - etcdctl --endpoints {turtle2} member add turtle3 --peer-urls={turtle3.peer} --learner=true
+      - labctl start
+    wrong:
+      - etcdctl --endpoints {turtle1} member add turtle3 --learner --peer-urls {turtle3.peer}
+    undo:
+      - etcdctl --endpoints {turtle1} member remove {turtle3.id}
+  - name: promote
+    predict:
+      ask: Three members run, one of them a learner. How many voters may fail?
+      answers: [none, one]
+      right: none
+      because: A learner has no vote, so the quorum is two of two. etcd never promotes a learner by itself.
+    check:
+      - now: { voters: 3, healthy: 3 }
+        else: There are not three healthy voters yet.
+    hints: ["A promotion is refused until the learner has caught up. Send it to a voter."]
+    solve:
+      - etcdctl --endpoints {turtle1} member promote {turtle3.id}
+    alternative:
+      - etcdctl --endpoints {turtle2} member promote {turtle3.id}
+    wrong:
+      - fails: etcdctl --endpoints {turtle3} --command-timeout 2s member promote {turtle3.id}
+why: >-
+  Remove, add as a learner, start with an empty data directory, promote. No backup is needed while the
+  cluster has its quorum: the leader sends the new member all data.

@@ -1,0 +1,73 @@
+title: Users and roles
+goal: You can turn on authentication, and limit an application to its own keys.
+track: Operate etcd
+minutes: 10
+after: first-cluster
+start:
+  nodes: 3
+  settings: { bcrypt-cost: 4 }       # each check logs in
+  keys: { app/colour: red, billing/card: "1234" }
+steps:
+  - name: enable
+    predict:
+      ask: The user root exists. Can a client without a password still read?
+      answers: ["yes", "no"]
+      right: "yes"
+      because: Users and roles have no effect until `auth enable`. So you can prepare them while the cluster is in use.
+    check:
+      - now: { denied: anonymous read billing/card }
+        else: Clients without a login should be refused.
+      - now: { allowed: "root:secret write billing/card" }
+        else: The user root should have the password secret. `user passwd` changes it; if you are locked out, `labctl lesson reset`.
+    hints: ["`auth enable` needs a user root with the role root."]
+    solve:
+      - etcdctl --endpoints {turtle1} user add root:secret
+      - etcdctl --endpoints {turtle1} role add root
+      - etcdctl --endpoints {turtle1} user grant-role root root
+      - etcdctl --endpoints {turtle1} auth enable
+    alternative:                     # etcdctl creates and grants the role itself
+      - printf 'secret\n' | etcdctl --endpoints {turtle2} user add root --interactive=false
+      - etcdctl --endpoints {turtle2} auth enable
+    wrong: ["etcdctl --endpoints {turtle1} user add root:secret"]
+    undo: ["etcdctl --endpoints {turtle1} user delete root"]
+  - name: limit
+    check:
+      - now: { allowed: "alice:wonderland read app/colour" }
+        else: alice, with the password wonderland, should be able to read under app/.
+      - now: { allowed: "alice:wonderland write app/size" }
+        else: alice should be able to write every key under app/.
+      - now: { denied: "alice:wonderland read billing/card" }
+        else: alice should not be able to read other keys.
+    hints: ["Without `--prefix`, a permission covers only the one key `app/`."]
+    solve:
+      - etcdctl --endpoints {turtle1} --user root:secret role add app
+      - etcdctl --endpoints {turtle1} --user root:secret role grant-permission app readwrite app/ --prefix
+      - etcdctl --endpoints {turtle1} --user root:secret user add alice:wonderland
+      - etcdctl --endpoints {turtle1} --user root:secret user grant-role alice app
+    alternative:
+      - etcdctl --endpoints {turtle2} --user root:secret user add alice:wonderland
+      - etcdctl --endpoints {turtle2} --user root:secret role add shop
+      - etcdctl --endpoints {turtle2} --user root:secret role grant-permission shop readwrite app/ app0
+      - etcdctl --endpoints {turtle2} --user root:secret user grant-role alice shop
+    wrong:
+      - etcdctl --endpoints {turtle1} --user root:secret user add alice:wonderland
+      - etcdctl --endpoints {turtle1} --user root:secret user grant-role alice root
+    undo: ["etcdctl --endpoints {turtle1} --user root:secret user delete alice"]
+  - name: read-only
+    check:
+      - now: { denied: "alice:wonderland write app/size" }
+        else: alice should no longer be able to write.
+      - now: { allowed: "alice:wonderland read app/colour" }
+        else: alice should still be able to read under app/.
+    hints: ["A user has the permissions of all their roles together. Another role cannot take one away."]
+    solve:
+      - etcdctl --endpoints {turtle1} --user root:secret role grant-permission app read app/ --prefix
+    alternative:
+      - etcdctl --endpoints {turtle1} --user root:secret user revoke-role alice shop
+    wrong:
+      - etcdctl --endpoints {turtle1} --user root:secret role add viewer
+      - etcdctl --endpoints {turtle1} --user root:secret role grant-permission viewer read app/ --prefix
+      - etcdctl --endpoints {turtle1} --user root:secret user grant-role alice viewer
+why: >-
+  Give each application a prefix and a role. Use TLS as well: without it, passwords travel in plain text,
+  and the peer port is open. `/health` and `/metrics` never ask for a user.
