@@ -204,7 +204,8 @@ public final class IncidentCatalog {
                         """
                         The peer certificates of all turtles had expired. A certificate is checked \
                         when a connection is made, so the old links lived on. {node} needed new \
-                        ones after its restart.\
+                        ones after its restart. Meanwhile turtled reports that it has no \
+                        leader; etcd does not respond to clients at all.\
                         """,
                         List.of(
                                 new Incident.Symptom(

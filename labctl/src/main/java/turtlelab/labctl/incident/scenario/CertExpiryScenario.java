@@ -5,6 +5,7 @@ import java.util.Optional;
 import turtlelab.labctl.cert.CertDefect;
 import turtlelab.labctl.fault.KillFault;
 import turtlelab.labctl.incident.canary.ShopStore;
+import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.action.LabCertificates;
 
 /** The {@code midnight} scenario: all peer certificates expire, and then a follower restarts. */
@@ -25,8 +26,11 @@ final class CertExpiryScenario implements IncidentScenario {
 
     @Override
     public boolean hasSymptoms(IncidentContext context) {
-        return context.status(context.node()).filter(it -> !it.knowsALeader()).isPresent()
-                && context.hasLogged(context.node(), "expired")
+        // etcd serves no client until it has found a quorum.
+        boolean isEtcd = context.lab().lab().engine() == Engine.ETCD;
+        return context.runs(context.node())
+                && context.status(context.node()).map(it -> !it.knowsALeader()).orElse(isEtcd)
+                && context.hasLogged(context.node(), isEtcd ? "bad certificate" : "expired")
                 && context.store(context.other()).put(ShopStore.PRICE, "12");
     }
 
