@@ -69,6 +69,7 @@ record LabObserver(LiveLab lab, Lesson lesson) {
         var faults = new FaultStore(lab.faultDaemon()).effective();
         collector.addFaults(faults);
         collector.addEnvironment();
+        new RaftFactCollector(lab, lesson).addTo(collector.facts());
         return new ObservedLab(
                 all.stream()
                         .map(it -> node(lab, it.node(), state(it, leaders), it.term()))

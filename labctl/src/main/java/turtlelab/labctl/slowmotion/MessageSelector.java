@@ -7,14 +7,6 @@ import turtlelab.labctl.fault.relay.MessageEvent;
 /** A filter for held messages. An empty list matches everything. */
 public record MessageSelector(
         Optional<Long> number, List<String> from, List<String> to, List<String> kinds) {
-    /** The kinds of message that a relay reports. */
-    public static final List<String> KINDS =
-            List.of(
-                    ("pre-vote pre-vote-granted pre-vote-refused vote vote-granted vote-refused"
-                         + " append append-accepted append-refused commit heartbeat"
-                         + " heartbeat-answer forward forward-refused read read-answer take-over"
-                         + " snapshot snapshot-answer removed")
-                            .split(" ", -1));
 
     /** How many of the matching messages a step takes. */
     public enum Scope {

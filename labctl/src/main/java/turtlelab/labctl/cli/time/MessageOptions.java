@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
+import turtlelab.common.labclock.MessageKinds;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.slowmotion.MessageSelector;
@@ -64,10 +65,10 @@ final class MessageOptions {
 
     MessageSelector selector(List<String> arguments, Lab lab) {
         for (var kind : kinds) {
-            if (!MessageSelector.KINDS.contains(kind)) {
+            if (!MessageKinds.ALL.contains(kind)) {
                 throw OptionValues.invalid(
                         "--kind %s: use one of %s"
-                                .formatted(kind, String.join(", ", MessageSelector.KINDS)));
+                                .formatted(kind, String.join(", ", MessageKinds.ALL)));
             }
         }
         return new MessageSelector(number(arguments), nodes(from, lab), nodes(to, lab), kinds);

@@ -42,6 +42,12 @@ public enum CheckKeyword {
     CERTIFICATE_DAYS(ClauseSyntax.AMOUNT),
     CONFIGMAP(ClauseSyntax.TEXT),
     INCIDENT(ClauseSyntax.INCIDENT),
+    TIME(ClauseSyntax.TIME),
+    ROLE(ClauseSyntax.ROLE),
+    ENTRY(ClauseSyntax.TEXT),
+    REPLICAS(ClauseSyntax.AMOUNT),
+    COMMITTED(ClauseSyntax.AMOUNT),
+    HELD(ClauseSyntax.MESSAGE_KIND),
     LOGGED(ClauseSyntax.TEXT),
     ANSWERED(ClauseSyntax.TEXT),
     REQUEST(ClauseSyntax.REQUEST),
@@ -80,8 +86,10 @@ public enum CheckKeyword {
     /** Returns the keywords of which one must accompany it; empty if it can be used alone. */
     public List<CheckKeyword> companions() {
         return switch (this) {
-            case IS, LOGGED -> List.of(NODE);
-            case NODE -> List.of(IS, TERM, LOGGED, METRIC);
+            case ENTRY -> List.of(REPLICAS, COMMITTED);
+            case REPLICAS, COMMITTED -> List.of(ENTRY);
+            case IS, LOGGED, ROLE -> List.of(NODE);
+            case NODE -> List.of(IS, TERM, LOGGED, METRIC, ROLE, ENTRY, HELD);
             case VALUE, PREVIOUS, LEASED -> List.of(KEY);
             case METRIC, PREFIX, VERSION -> List.of(AMOUNT);
             case AMOUNT -> List.of(METRIC, PREFIX, VERSION);

@@ -3,6 +3,7 @@ package turtlelab.classroom.lesson.check;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import turtlelab.common.labclock.MessageKinds;
 
 /** The syntax of a check keyword's value. */
 enum ClauseSyntax {
@@ -32,6 +33,13 @@ enum ClauseSyntax {
     REQUEST(
             "write|" + String.join("|", ServedRequest.METHODS.keySet()),
             "one of write, " + String.join(", ", new TreeSet<>(ServedRequest.METHODS.keySet()))),
+    TIME("paused|running", "`paused` or `running`"),
+    ROLE(
+            "(not )?(follower|pre-candidate|candidate|leader|learner)",
+            "follower, pre-candidate, candidate, leader or learner, or `not` and one"),
+    MESSAGE_KIND(
+            "(not )?(" + String.join("|", MessageKinds.ALL) + ")",
+            "a kind of message, such as vote or append, or `not` and one"),
     OUTCOME("ok|not ok", "`ok` or `not ok`"),
     BOOLEAN("true|false", "`true` or `false`"),
     EQUAL("equal", "`equal`"),

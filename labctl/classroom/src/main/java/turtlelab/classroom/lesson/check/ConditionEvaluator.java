@@ -51,7 +51,8 @@ record ConditionEvaluator(
                     INCIDENT,
                     LOGGED ->
                     facts().compare(keyword, value).holds();
-            case AMOUNT -> true; // compared by the keyword beside it
+            case TIME, ROLE, REPLICAS, COMMITTED, HELD -> facts().compare(keyword, value).holds();
+            case AMOUNT, ENTRY -> true; // compared by the keyword beside it
             case ANSWERED -> command.answer().filter(rightAnswer()::equalsIgnoreCase).isPresent();
             case REQUEST -> request.is(value);
             case RESULT -> ClauseSyntax.orNot(value, _ -> request.ok());

@@ -49,6 +49,11 @@ record FactComparator(Clauses clauses, ObservedLab lab, ObservedLab base) {
                     new Comparison(
                             lab.fact(LabFact.LOGGED, beside(CheckKeyword.NODE), value).isPresent(),
                             "no such line in the log of " + beside(CheckKeyword.NODE));
+            case TIME -> text("time", lab.fact(LabFact.TIME), value);
+            case ROLE -> new RaftComparator(clauses, lab).role(value);
+            case REPLICAS -> new RaftComparator(clauses, lab).replicas(value);
+            case COMMITTED -> new RaftComparator(clauses, lab).committed(value);
+            case HELD -> new RaftComparator(clauses, lab).held(value);
             default -> new Comparison(false, "");
         };
     }

@@ -34,6 +34,18 @@ public enum LabFact {
     CERTIFICATE_DAYS("certificate-days"),
     /** The config maps in kube-apiserver's watch cache, separated by spaces. */
     CONFIG_MAPS("configmaps"),
+    /** {@code paused} or {@code running}. */
+    TIME("time"),
+    /** By node: its Raft role. */
+    ROLE("role"),
+    /** By node. */
+    LAST_INDEX("last-index"),
+    /** By node. */
+    COMMIT_INDEX("commit-index"),
+    /** By node and key: the index of the latest log entry for the key. */
+    ENTRY_INDEX("entry-index"),
+    /** By sender: the kinds of its held messages, separated by spaces. */
+    HELD("held"),
     INCIDENT("incident");
 
     private final String storedName;

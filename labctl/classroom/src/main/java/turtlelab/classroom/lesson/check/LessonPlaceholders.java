@@ -14,15 +14,16 @@ import java.util.stream.Stream;
 
 /**
  * The values of placeholders: <code>{turtle1}</code>, <code>{leader}</code> and <code>{follower}
- * </code> are client URLs; each may end in {@code .peer}, {@code .name}, {@code .term} or {@code
- * .id}.
+ * </code> are client URLs; each may end in {@code .peer}, {@code .name}, {@code .last-index},
+ * {@code .commit-index}, {@code .term} or {@code .id}.
  *
  * @param values all other placeholders
  */
 public record LessonPlaceholders(ObservedLab lab, Map<String, String> values) {
     private static final Pattern NAME = Pattern.compile("\\{([a-z][a-z0-9.-]*)}");
     private static final Pattern NODE_PLACEHOLDER =
-            Pattern.compile("(turtle[1-9][0-9]?|leader|follower)(\\.peer|\\.name|\\.id|\\.term|)");
+            Pattern.compile(
+                    "(turtle[1-9][0-9]?|leader|follower)(\\.peer|\\.name|\\.id|\\.term|\\.last-index|\\.commit-index|)");
     private static final List<String> BUILT_IN =
             List.of(
                     "behind",
@@ -121,6 +122,8 @@ public record LessonPlaceholders(ObservedLab lab, Map<String, String> values) {
             case ".peer" -> Optional.of(node.peer());
             case ".name" -> Optional.of(node.name());
             case ".term" -> Optional.of(node.term()).filter(it -> it > 0).map(String::valueOf);
+            case ".last-index" -> lab.fact(LabFact.LAST_INDEX, node.name());
+            case ".commit-index" -> lab.fact(LabFact.COMMIT_INDEX, node.name());
             case ".id" -> lab.member(node.name()).map(ObservedLab.Member::id);
             default -> Optional.of(node.client());
         };
