@@ -43,6 +43,7 @@
     <!-- These versions were resolved and run together; Central's mirrors lack some of the others. -->
     <archunit.version>1.4.1</archunit.version>
     <assertj.version>3.27.6</assertj.version>
+    <axe.version>4.10.1</axe.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <commonmark.version>0.33.0</commonmark.version>
     <cucumber.version>7.31.0</cucumber.version>

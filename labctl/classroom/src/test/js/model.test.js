@@ -7,7 +7,11 @@ import { Journal } from "../../main/resources/turtlelab/classroom/page/model/jou
 import { Playhead } from "../../main/resources/turtlelab/classroom/page/model/playhead.js";
 import { ServerClock } from "../../main/resources/turtlelab/classroom/page/model/server-clock.js";
 import { timerLeft } from "../../main/resources/turtlelab/classroom/page/model/state.js";
-import { strips } from "../../main/resources/turtlelab/classroom/page/model/log-tails.js";
+import { series } from "../../main/resources/turtlelab/classroom/page/model/series.js";
+import {
+  leaderProgress,
+  strips,
+} from "../../main/resources/turtlelab/classroom/page/model/log-tails.js";
 import { waiting, walking } from "../../main/resources/turtlelab/classroom/page/model/traffic.js";
 import { turtles } from "../../main/resources/turtlelab/classroom/page/model/turtles.js";
 import { visible } from "../../main/resources/turtlelab/classroom/web/text.js";
@@ -139,4 +143,37 @@ test("frames are read wherever their text is cut", () => {
 
 test("characters that hide or turn text are spelled out", () => {
   assert.equal(visible("a\u202eb\n<ü>"), "a\\u202eb\\u000a<ü>");
+});
+
+test("a node with another cluster ID is marked, and its log is not compared", () => {
+  const members = NAMES.map((name) => ({ id: name, name, learner: false, started: true }));
+  const state = lab(
+    { type: "members", at: 1, members, cluster: "aa" },
+    { type: "cluster", at: 1, name: "a", id: "bb" },
+    { type: "cluster", at: 1, name: "b", id: "aa" },
+    log("a", 90, 90, 1),
+  ).latest;
+  assert.deepEqual(turtles(state).map(({ reason }) => reason), ["another cluster ID", "", ""]);
+  assert.equal(strips(state).rows[0].instead, "in another cluster");
+  assert.equal(strips(state).indexes[0], 1);
+});
+
+test("nextIndex and matchIndex are shown only while their node leads", () => {
+  const progress = { type: "progress", at: 1, name: "a", peers: [] };
+  assert.equal(leaderProgress(lab(progress).latest).name, "a");
+  assert.equal(leaderProgress(lab(progress, role(2, "a", "follower", 9)).latest), undefined);
+});
+
+test("a graph breaks where samples are missing, and names the node that is highest now", () => {
+  const sample = (at, name, fsyncMillis) => ({ type: "metrics", at, name, fsyncMillis });
+  const samples = [sample(1, "a", 1), sample(1, "c", 900), sample(3000, "a", 1)];
+  const state = lab(...samples, sample(60_000, "a", 2), sample(60_000, "b", 50)).latest;
+  const { lines, peak, highest } = series(state, "fsyncMillis", 61_000);
+  assert.deepEqual(lines[0].runs.map((run) => run.length), [2, 1]);
+  assert.deepEqual([peak, highest.name], [900, "b"]);
+});
+
+test("the keys of a removed lab are forgotten", () => {
+  const key = { type: "key", at: 1, revision: 2, key: "k", value: "v" };
+  assert.deepEqual(lab(key, { type: "lab", at: 2, nodes: [] }).latest.changes, []);
 });

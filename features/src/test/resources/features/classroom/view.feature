@@ -4,41 +4,114 @@ Feature: A live picture of the real cluster
 
   Rule: A lesson is taken beside the picture
 
-    Scenario: A newcomer takes the first lesson, begins anew and asks her teacher
+    @uses-up-its-lab
+    Scenario Outline: The lesson <lesson> is completed in the page
       Given no lab is up, and the view is open in a browser
-      When she presses "Start the first lesson"
-      Then the lesson says "Not yet:"
+      When the window has 1366 by 650 pixels
+      Then she completes "<lesson>" by clicks alone
+      And the browser has reported nothing and asked no other host
+      And axe-core finds nothing serious
+
+      @in-every-run
+      Examples: The first track
+        | lesson        |
+        | first-cluster |
+
+      Examples: The other tracks
+        | lesson        |
+        | one-to-two    |
+        | lonely-leader |
+        | election      |
+        | quota         |
+
+    Scenario: A newcomer gets a hint and a solution, and begins anew
+      Given no lab is up, and the view is open in a browser
+      When somebody types "labctl up --nodes 1"
+      And somebody types "labctl ctl put mine precious"
+      And she presses "Start the first lesson"
+      And she agrees to replace the lab, warned that it "deletes all its data"
+      Then it starts
+      And the lesson says "Not yet:"
       When she presses "Check"
       Then the lesson says "This step is not done yet."
-      When she predicts the first answer
-      And she presses "Hint"
+      When she presses "Hint"
       Then the lesson says "Hint 1"
-      When she has step 1 solved
-      Then the lesson says "Answer: it never says OK."
-      When she presses "Next"
-      And she has step 2 solved
+      When she has the step solved
       And she presses "Next"
-      Then the lesson says "Step 3 of 4"
-      And the page shows 3 healthy turtles, one of which leads
-      And the page is pictured as "lesson"
-      When she has step 3 solved
-      And she presses "Next"
-      And she has step 4 solved
-      Then the lesson says "The lesson is done."
-      And the page is pictured as "lesson-done"
+      Then the lesson says "Step 2 of"
       When she resets the lesson, warned that "The keys of this one are lost."
-      Then the lesson says "Step 1 of 4"
+      Then the lesson says "Step 1 of"
       And the page shows 3 stopped turtles
       And the browser has reported nothing and asked no other host
-      When a teacher opens a room and its page
+
+    @uses-up-its-lab
+    Scenario: A teacher follows a learner and offers an incident
+      Given no lab is up, and the view is open in a browser
+      When she picks "first-cluster" from the list
+      Then it starts
+      When she predicts the first answer
+      And a teacher opens a room and its page
       And "Ada <b>" joins as the page says, and asks "Why does nobody lead?"
       Then the seats show "Ada <b>"
-      And the seats show "first-cluster"
+      And the seats show "Not yet:"
       And the seats show "Why does nobody lead?"
+      And the page says "first-cluster, step 1"
+      And axe-core finds nothing serious
       And the page is pictured as "room"
       When the teacher answers "Count the voters."
       Then no hand is up
+      When she selects "incident two-truths"
+      And she presses "Offer to everybody"
+      Then the page says "Offered two-truths to 1 seat."
       And the learner reads "Count the voters." above her lesson
+      When somebody types "labctl down"
+      And she presses "Accept"
+      Then it starts
+      And the incident panel says "100 points"
+      And the page says "2 cluster IDs"
+      And the page does not say "is removed"
+      When she presses "Hint" and confirms
+      Then the incident panel says "95 points"
+      And axe-core finds nothing serious
+      And the page is pictured as "incident"
+      When she presses "Give up" and confirms
+      Then the incident panel says "Root cause"
+
+  Rule: The page fits a laptop and a projector
+
+    Scenario: A lesson with five turtles on a laptop
+      Given no lab is up, and the view is open in a browser
+      When the window has 1366 by 650 pixels
+      And she picks "lonely-leader" from the list
+      Then it starts
+      And the page shows 5 healthy turtles, one of which leads
+      When she chooses a follower
+      And she selects "Partition a group…"
+      And she presses "Preview" and confirms
+      Then 4 links are shown as cut
+      When she puts "greeting" = "hello" at the leader
+      Then the graphs show fsync time, leader changes and database size
+      And she sees without scrolling: the task, the answer, the logs, the graphs, the latest event
+      And no label covers another turtle
+      And the page is pictured as "lesson"
+      When she presses "Dark"
+      Then axe-core finds nothing serious
+      When she presses "Lessons"
+      Then axe-core finds nothing serious
+      And the page is pictured as "lessons"
+
+    Scenario: An election among seven turtles on a projector
+      Given a lab of 7 turtles is shown in a browser
+      When the window has 1366 by 768 pixels
+      And she presses "Big screen"
+      And she lets time go by hand
+      And she chooses a follower
+      And she has "Time out now" done
+      And she lets one message after the other go until one has "lastLogIndex="
+      Then she sees without scrolling: the held message, the actions, the logs, the latest event
+      And no label covers another turtle
+      And axe-core finds nothing serious
+      And the page is pictured as "projector"
 
   Rule: Every deed is foretold, and what follows is seen
 

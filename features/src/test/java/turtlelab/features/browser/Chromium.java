@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.logging.Level;
 import org.openqa.selenium.chrome.ChromeDriverService;
@@ -19,8 +18,6 @@ import turtlelab.labctl.lab.ProgramLocator;
 /** The host's Chromium. Browser and driver are given by path, so Selenium downloads neither. */
 record Chromium(ChromeDriverService service, RemoteWebDriver driver) implements AutoCloseable {
     private static final JsonMapper JSON = new JsonMapper();
-    private static final Map<String, Object> SCREEN =
-            Map.of("width", 1360, "height", 800, "pixelRatio", 1, "mobile", false, "touch", false);
 
     static boolean isInstalled() {
         return program("chromium").isPresent() && program("chromedriver").isPresent();
@@ -79,18 +76,18 @@ record Chromium(ChromeDriverService service, RemoteWebDriver driver) implements 
         logs.enable(LogType.PERFORMANCE, Level.INFO);
         var options = new ChromeOptions().setBinary(program("chromium").orElseThrow().toFile());
         options.setCapability(ChromeOptions.LOGGING_PREFS, logs);
-        return options.setExperimentalOption("mobileEmulation", Map.of("deviceMetrics", SCREEN))
-                .addArguments(
-                        "--headless",
-                        "--no-sandbox", // CI is root; only our own page is opened
-                        "--disable-gpu",
-                        "--disable-dev-shm-usage",
-                        "--disable-lcd-text",
-                        // No name resolution and no proxy, so it cannot reach the network.
-                        "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.*",
-                        "--no-proxy-server",
-                        "--disable-background-networking",
-                        "--disable-component-update");
+        return options.addArguments(
+                "--headless",
+                "--no-sandbox", // CI is root; only our own page is opened
+                "--disable-gpu",
+                        "--force-prefers-reduced-motion", // software rendering starves the nodes
+                "--disable-dev-shm-usage",
+                "--disable-lcd-text",
+                // No name resolution and no proxy, so it cannot reach the network.
+                "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.*",
+                "--no-proxy-server",
+                "--disable-background-networking",
+                "--disable-component-update");
     }
 
     private static Optional<Path> program(String name) {

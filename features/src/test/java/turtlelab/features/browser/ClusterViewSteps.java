@@ -115,7 +115,7 @@ public final class ClusterViewSteps {
     private static boolean triesToPut() {
         page().leader().ifPresent(leader -> page().choose(leader.name()));
         page().press("Put");
-        return page().isDone("#heard") && page().text("#heard p").equals("OK");
+        return page().isDone("#answer") && page().text("#answer p").equals("OK");
     }
 
     @Then("a get of {string} answers {string}")
@@ -125,9 +125,9 @@ public final class ClusterViewSteps {
                         "the get is answered",
                         () -> {
                             page().pressNow("Get");
-                            return page().isDone("#heard");
+                            return page().isDone("#answer");
                         });
-        assertThat(page().text("#heard p")).isEqualToNormalizingWhitespace(answer);
+        assertThat(page().text("#answer p")).isEqualToNormalizingWhitespace(answer);
     }
 
     @Then("{int} links are shown as slow")
@@ -160,6 +160,11 @@ public final class ClusterViewSteps {
     @When("she lets one message after the other go until a vote is granted")
     public void stepsToAVote() {
         stepUntil(() -> page().text("#held option").lines().anyMatch(ClusterViewSteps::isAVote));
+    }
+
+    @When("she lets one message after the other go until one has {string}")
+    public void stepsToAField(String field) {
+        stepUntil(() -> page().text("#held-text").contains(field));
     }
 
     @Then("a candidate is shown, and messages wait on the links")

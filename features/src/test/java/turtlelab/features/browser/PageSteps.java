@@ -94,39 +94,26 @@ public final class PageSteps {
         page().await("the page is live", () -> page().count("body.lost") == 0);
     }
 
-    @Then("the lesson says {string}")
-    public void theLessonSays(String text) {
-        page().await(
-                        "the lesson says " + text,
-                        () -> page().text("#lesson").contains(text) && isAnswered());
+    @Then("the graphs show fsync time, leader changes and database size")
+    public void graphsShow() {
+        page().awaitText("#fsyncMillis", " ms at turtle");
+        page().awaitText("#leaderChanges", " turtle");
+        page().awaitText("#dbBytes", "B at turtle");
     }
 
-    @When("she resets the lesson, warned that {string}")
-    public void resets(String warning) {
-        page().press("Reset");
-        page().awaitText("#lesson-answer[data-kind=unsafe]", warning);
-        page().press("Do it");
-        assertThat(page().isDone("#lesson-answer")).as(page().text("#lesson-answer")).isTrue();
+    @Then("the page says {string}")
+    public void says(String text) {
+        page().awaitText("body", text);
     }
 
-    @When("she predicts the first answer")
-    public void predicts() {
-        page().await("a question", () -> page().count("#prediction button") > 0);
-        page().driver().findElement(By.cssSelector("#prediction button")).click();
-        page().await("it is noted", () -> page().count("#prediction [aria-pressed=true]") == 1);
+    @Then("the page does not say {string}")
+    public void doesNotSay(String text) {
+        assertThat(page().text("body")).doesNotContain(text);
     }
 
-    @When("she has step {int} solved")
-    public void solves(int step) {
-        theLessonSays("Step " + step + " of");
-        page().press("Solve");
-        page().press("Do it");
-        page().await("the solution has run", PageSteps::isAnswered);
-        theLessonSays("is done.");
-    }
-
-    private static boolean isAnswered() {
-        return page().count("#lesson-answer[data-kind=waiting]") == 0;
+    @When("she selects {string}")
+    public void selects(String option) {
+        page().driver().findElement(By.xpath("//option[. = '" + option + "']")).click();
     }
 
     private static ViewPage page() {

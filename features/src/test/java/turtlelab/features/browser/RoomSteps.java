@@ -33,7 +33,7 @@ public final class RoomSteps {
         page().press("Message");
         page().fill("#text", text);
         page().press("Send");
-        page().awaitText("#outcome", "Sent to seat 1");
+        page().awaitText("#outcome", "Sent to seat 87");
     }
 
     @Then("no hand is up")

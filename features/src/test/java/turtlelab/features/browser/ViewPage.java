@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.openqa.selenium.By;
+import org.openqa.selenium.Dimension;
 import org.openqa.selenium.ElementNotInteractableException;
 import org.openqa.selenium.NoSuchElementException;
 import org.openqa.selenium.OutputType;
@@ -19,13 +20,33 @@ import turtlelab.features.base.ScenarioTimeouts;
 /** The page object of the view. Nodes are read by their accessibility labels. */
 record ViewPage(RemoteWebDriver driver) {
     private static final Duration TIMEOUT = ScenarioTimeouts.ofSeconds(45);
+    private static final int WIDTH = 1360;
+    private static final int HEIGHT = 800;
 
     /** A node that reports itself as leader. */
     record Leader(String name, long term) {}
 
     void open(URI address) {
         visit(address);
-        await("the page is connected", () -> text("#corner").matches("live|.* late"));
+        resize(WIDTH, HEIGHT);
+        await("the page is connected", () -> text("#corner").matches("live|.* lag"));
+    }
+
+    /** Sets the size of the page's area, which is smaller than the window. */
+    void resize(int width, int height) {
+        var window = driver.manage().window();
+        var outer = window.getSize();
+        window.setSize(
+                new Dimension(
+                        outer.width + width - number("innerWidth"),
+                        outer.height + height - number("innerHeight")));
+        await(
+                "the new size",
+                () -> number("innerWidth") == width && number("innerHeight") == height);
+    }
+
+    private int number(String expression) {
+        return Integer.parseInt(all("html", expression).getFirst());
     }
 
     void visit(URI address) {
@@ -44,7 +65,7 @@ record ViewPage(RemoteWebDriver driver) {
 
     /** Each such as {@code turtle1, follower, term 2, follows turtle3, healthy}. */
     List<String> turtles() {
-        return all(".turtle", "it.ariaLabel");
+        return all(".turtle > title", "it.textContent");
     }
 
     /** The leader, if there is exactly one. */
@@ -75,6 +96,20 @@ record ViewPage(RemoteWebDriver driver) {
                 () -> {
                     pressNow(label);
                     return true;
+                });
+    }
+
+    /** Waits for the matching element with this index, and clicks it. */
+    void click(String selector, int index) {
+        await(
+                selector,
+                () -> {
+                    var found =
+                            driver.findElements(By.cssSelector(selector)).stream()
+                                    .skip(index)
+                                    .findFirst();
+                    found.ifPresent(WebElement::click);
+                    return found.isPresent();
                 });
     }
 

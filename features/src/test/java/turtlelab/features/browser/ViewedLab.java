@@ -87,7 +87,8 @@ final class ViewedLab {
         var builder =
                 new ProcessBuilder(Stream.concat(Stream.of(labctl), Stream.of(args)).toList());
         builder.environment().put("LAB_SEAT", SEAT);
-        if (args[0].equals("ctl")) { // the default timeout may be too short while a browser runs
+        // The default timeout may be too short while a browser runs.
+        if (args[0].equals("ctl") || args[0].equals("view")) {
             builder.environment().put("ETCDCTL_DIAL_TIMEOUT", CALL_TIMEOUT.toSeconds() + "s");
             builder.environment().put("ETCDCTL_COMMAND_TIMEOUT", CALL_TIMEOUT.toSeconds() + "s");
         }

@@ -46,7 +46,13 @@ public final class NodeClient {
 
     /** Prometheus text with the named metric; etcd also returns all others. */
     public NodeResult<String> metrics(String name) {
-        return attempt(() -> get("/metrics?name%5B%5D=" + name).body());
+        return metrics(List.of(name));
+    }
+
+    /** The same for several metrics. */
+    public NodeResult<String> metrics(List<String> names) {
+        var query = "name%5B%5D=" + String.join("&name%5B%5D=", names);
+        return attempt(() -> get("/metrics?" + query).body());
     }
 
     /** The v2 API's response for this key, which begins with a slash. */

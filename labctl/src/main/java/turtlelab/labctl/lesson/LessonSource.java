@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.LabEventSource;
+import turtlelab.classroom.lesson.LessonStep.LiveQuestion;
 import turtlelab.classroom.lesson.MarkdownHtml;
 import turtlelab.classroom.lesson.format.InvalidLessonException;
 import turtlelab.common.base.Clock;
@@ -58,7 +59,11 @@ public final class LessonSource implements LabEventSource {
                         .filter(_ -> progress.isFinished());
         var texts = new ArrayList<>(List.of(lesson.goal(), session.text()));
         texts.addAll(session.hints());
-        Stream.of(unmet, why, notice).flatMap(Optional::stream).forEach(texts::add);
+        var controls = controls(session);
+        texts.addAll(controls.choices());
+        Stream.of(unmet, why, notice, controls.question())
+                .flatMap(Optional::stream)
+                .forEach(texts::add);
         session.prediction()
                 .ifPresent(
                         it -> {
@@ -78,7 +83,18 @@ public final class LessonSource implements LabEventSource {
                 session.hints(),
                 why,
                 notice,
-                html(texts.stream()));
+                html(texts.stream()),
+                Optional.of(controls));
+    }
+
+    private static LabEvent.StepControls controls(LessonSession session) {
+        var question = session.question();
+        return new LabEvent.StepControls(
+                session.progress().began(),
+                session.commands(),
+                question.map(LiveQuestion::ask),
+                question.map(LiveQuestion::choices).orElse(List.of()),
+                session.lesson().uses("incident"));
     }
 
     private static Optional<Map<String, String>> html(Stream<String> texts) {
@@ -99,6 +115,7 @@ public final class LessonSource implements LabEventSource {
                 List.of(),
                 Optional.empty(),
                 notice,
-                html(notice.stream()));
+                html(notice.stream()),
+                Optional.empty());
     }
 }

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import turtlelab.classroom.action.LabAction;
 import turtlelab.classroom.event.LabEvent;
+import turtlelab.classroom.incident.IncidentScore;
 import turtlelab.classroom.state.LabViewState;
 import turtlelab.common.quorum.QuorumGuard;
 import turtlelab.common.quorum.QuorumVerdict;
@@ -21,6 +22,8 @@ record ActionPreview(LabViewState view) {
             " catches up and becomes leader in a new term. Writes wait.";
     private static final String RESET =
             "The lesson begins again at step 1, with a new lab. The keys of this one are lost.";
+    private static final String GIVE_UP =
+            "The incident ends and its cause is shown. Unless it is repaired, it scores 0.";
 
     /** Whether writes would continue, why, and which nodes would be unavailable. */
     record Prediction(boolean safe, String sentence, List<String> without) {}
@@ -31,13 +34,22 @@ record ActionPreview(LabViewState view) {
         return switch (action.verb()) {
             case KILL, PAUSE, ISOLATE -> losing(name);
             case CUT -> partitioning(name, args.getLast());
+            case PARTITION -> splitting(List.of(name.split(",", -1)));
+            case DROP_INBOUND -> losing(name, " would still send, but receive nothing. ");
+            case DROP_OUTBOUND -> losing(name, " would still receive, but reach no peer. ");
+            case DISK_FULL -> losing(name, " would exit at its next write. ");
+            case TIME_TIMEOUT -> harmless("The election timer of " + name + " expires at once.");
+            case DISK_SLOW -> harmless("Each fsync of " + name + " would take longer.");
+            case INCIDENT_HINT -> harmless("A hint costs " + IncidentScore.HINT_COST + " points.");
+            case INCIDENT_GIVE_UP -> new Prediction(false, GIVE_UP, List.of());
             case REMOVE -> removing(name);
             case ADD -> adding();
             case START, RESUME -> harmless(returning(name));
             case SLOW -> harmless(slowing(name));
             case LEAD -> harmless(name + (leads(name) ? " is already the leader." : TRANSFER));
             case HEAL, HEAL_ALL -> harmless("Lagging members catch up with the leader.");
-            case PUT -> requesting("The write is committed once a majority has it on disk.", name);
+            case PUT, DELETE ->
+                    requesting("The write is committed once a majority has it on disk.", name);
             case GET ->
                     requesting("The read returns once a majority has confirmed the leader.", name);
             case LESSON_SOLVE -> harmless("The commands that solve this step are run for you.");
@@ -56,6 +68,25 @@ record ActionPreview(LabViewState view) {
     private Prediction losing(String name) {
         var decision = QuorumGuard.lose(voters(), view.activeVoters().contains(name) ? 1 : 0);
         return fromDecision(decision, election(name, decision), List.of(name));
+    }
+
+    private Prediction losing(String name, String how) {
+        var loss = losing(name);
+        return new Prediction(loss.safe(), name + how + loss.sentence(), loss.without());
+    }
+
+    private Prediction splitting(List<String> group) {
+        long inside = view.activeVoters().stream().filter(group::contains).count();
+        long outside = view.activeVoters().size() - inside;
+        int quorum = voters().quorum();
+        var without =
+                view.nodes().stream()
+                        .filter(it -> (group.contains(it) ? inside : outside) < quorum);
+        return new Prediction(
+                Math.max(inside, outside) >= quorum,
+                "The two sides would have %d and %d active voters; quorum is %d."
+                        .formatted(inside, outside, quorum),
+                without.toList());
     }
 
     private Prediction removing(String name) {

@@ -19,6 +19,7 @@ public final class LabActionExecutor implements ActionExecutor {
     private static final int EXIT_REFUSED = 2;
     private static final int EXIT_UNMET = 7;
     private static final int MAX_CONCURRENT = 8;
+    private static final int MAX_OUTPUT = 20_000;
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(20);
 
     /**
@@ -80,7 +81,10 @@ public final class LabActionExecutor implements ActionExecutor {
         }
         try {
             var args = new ActionCommands(journal.view(), endpoints).of(action);
-            return UNQUEUED.contains(args.getFirst()) ? run(args) : runLocked(args, confirmed);
+            boolean isUnqueued =
+                    UNQUEUED.contains(args.getFirst())
+                            || action.verb() == LabAction.Type.LESSON_RUN;
+            return isUnqueued ? run(args) : runLocked(args, confirmed);
         } catch (LabException e) {
             return new Outcome("", Status.FAILED, String.valueOf(e.getMessage()));
         } finally {
@@ -99,7 +103,7 @@ public final class LabActionExecutor implements ActionExecutor {
             // The user confirmed one specific warning; a different one needs a new confirmation.
             return outcome.ending() == Status.REFUSED
                             && confirmed.equals(Optional.of(outcome.said()))
-                    ? run(Stream.concat(args.stream(), Stream.of("--force")).toList())
+                    ? run(Stream.concat(args.stream(), overrideFlag(args).stream()).toList())
                     : outcome;
         } finally {
             lock.unlock();
@@ -115,23 +119,41 @@ public final class LabActionExecutor implements ActionExecutor {
     /** The command's output, unless it is empty or repeats what the lesson on the page shows. */
     private static String message(List<String> args, RunResult result) {
         var output = result.output().strip();
+        if (subcommand(args).equals("lesson run")) {
+            output = output.replaceFirst("^\\$ .*\\R?", ""); // the echo of the command
+        }
         if (result.exitCode() == 0 && output.isEmpty() && args.contains("get")) {
             return "There is no such key.";
         }
-        return switch (result.exitCode() == EXIT_UNMET ? String.join(" ", args) : "") {
-            case "lesson check" -> "This step is not done yet.";
+        return switch (result.exitCode() == EXIT_UNMET ? subcommand(args) : "") {
+            case "lesson check", "lesson answer" -> "This step is not done yet.";
             case "lesson next" -> "This step is not done yet. To skip it, press Next again.";
-            default -> output;
+            case "incident finish" -> args.contains("--give-up") ? "You have given up." : output;
+            default ->
+                    output.length() > MAX_OUTPUT ? output.substring(0, MAX_OUTPUT) + "…" : output;
         };
     }
 
-    /** Only a fault can be forced; any other refusal counts as a failure. */
+    private static String subcommand(List<String> args) {
+        return String.join(" ", args.stream().limit(2).toList());
+    }
+
+    /** The flag that overrides this command's guard, once the user has confirmed its refusal. */
+    private static Optional<String> overrideFlag(List<String> args) {
+        return switch (subcommand(args)) {
+            case "fault add", "fault heal" -> Optional.of("--force");
+            case "lesson start", "lesson next", "lesson reset", "incident start" ->
+                    Optional.of("--replace");
+            default -> Optional.empty();
+        };
+    }
+
+    /** A refusal that cannot be overridden counts as a failure. */
     private static Status status(List<String> args, RunResult result) {
         if (result.exitCode() == 0) {
             return Status.DONE;
         }
-        boolean canBeForced =
-                args.getFirst().equals("fault") && result.output().contains("--force");
+        boolean canBeForced = overrideFlag(args).filter(result.output()::contains).isPresent();
         return result.exitCode() == EXIT_REFUSED && canBeForced ? Status.REFUSED : Status.FAILED;
     }
 }

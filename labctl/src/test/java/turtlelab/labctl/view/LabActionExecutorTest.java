@@ -154,4 +154,43 @@ class LabActionExecutorTest {
         assertThat(executor.perform(labAction, Optional.of(GUARD)).ending()).isEqualTo(Status.DONE);
         assertThat(ran).endsWith("fault add isolate t2 --force");
     }
+
+    @Test
+    void aLabIsReplacedOnlyAfterItsWarningIsConfirmed() throws InterruptedException {
+        var warning = "it may hold your keys: pass --replace";
+        var guarded =
+                new LabActionExecutor(
+                        journal,
+                        name -> name,
+                        args ->
+                                new LabActionExecutor.RunResult(
+                                        args.contains("--replace") ? 0 : 2, warning));
+        var start = new LabAction(LabAction.Type.LESSON_START_ETCD, List.of("quota"));
+
+        assertThat(guarded.perform(start, Optional.empty()).ending()).isEqualTo(Status.REFUSED);
+        assertThat(guarded.perform(start, Optional.of(warning)).command())
+                .isEqualTo("labctl lesson start --engine etcd quota --replace");
+    }
+
+    @Test
+    void aGroupIsPartitionedFromAllOthers() {
+        var forecast = whatIf(LabAction.Type.PARTITION, "t1,t3");
+
+        assertThat(forecast.command()).isEqualTo("labctl fault add partition t1,t3 / t2");
+        assertThat(forecast.without()).containsExactly("t2");
+        assertThat(whatIf(LabAction.Type.PARTITION, "t1,t2,t3").command()).isEmpty();
+        assertThat(whatIf(LabAction.Type.PARTITION, "t1,all").command()).isEmpty();
+    }
+
+    @Test
+    void anAnswerIsNeverParsedAsAnOption() {
+        assertThat(whatIf(LabAction.Type.LESSON_ANSWER, "--seat=1").command())
+                .startsWith("labctl lesson answer -- ");
+    }
+
+    @Test
+    void theOutputOfALessonsCommandDoesNotRepeatIt() throws InterruptedException {
+        assertThat(message(0, "$ etcdctl put a b\nOK\n", LabAction.Type.LESSON_RUN, "1"))
+                .isEqualTo("OK");
+    }
 }

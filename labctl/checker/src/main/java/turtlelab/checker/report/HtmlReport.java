@@ -31,7 +31,7 @@ public final class HtmlReport {
         var timeline = verdict.timeline();
         add("<title>{}: {}</title>", verdict.validity(), timeline.title());
         add(
-                "<h1 class='{}'>Verdict: {}</h1><p>{}</p>",
+                "<main><h1 class='{}'>Verdict: {}</h1><p>{}</p>",
                 verdict.validity().name(),
                 verdict.validity(),
                 verdict.reason());
@@ -57,6 +57,7 @@ public final class HtmlReport {
                     .forEach(it -> show("Violated: " + result.guarantee().description(), it));
         }
         verdict.allowedAnomalies().forEach(it -> show("Surprising, but allowed", it));
+        add("</main>");
     }
 
     private void show(String heading, Counterexample example) {

@@ -11,7 +11,7 @@ public interface ActionExecutor {
     /**
      * Runs the action and blocks until it is done.
      *
-     * @param despite the quorum guard's refusal message, to force the action
+     * @param despite a guard's refusal message, to force the action
      */
     Outcome perform(LabAction action, Optional<String> despite) throws InterruptedException;
 

@@ -29,6 +29,12 @@ public record LabAction(Type verb, List<String> words) {
         ISOLATE(ArgType.NAME),
         CUT(ArgType.NAME, ArgType.NAME),
         SLOW(ArgType.NAME),
+        /** Partitions these nodes from all others. */
+        PARTITION(ArgType.NAMES),
+        DROP_INBOUND(ArgType.NAME),
+        DROP_OUTBOUND(ArgType.NAME),
+        DISK_SLOW(ArgType.NAME),
+        DISK_FULL(ArgType.NAME),
         HEAL(ArgType.NUMBER),
         HEAL_ALL,
         ADD,
@@ -38,6 +44,10 @@ public record LabAction(Type verb, List<String> words) {
         PUT(ArgType.NAME, ArgType.TEXT, ArgType.TEXT),
         /** Takes a node and a key. */
         GET(ArgType.NAME, ArgType.TEXT),
+        GET_SERIALIZABLE(ArgType.NAME, ArgType.TEXT),
+        DELETE(ArgType.NAME, ArgType.TEXT),
+        /** Expires this node's election timer. */
+        TIME_TIMEOUT(ArgType.NAME),
         TIME_FULL,
         TIME_TENTH,
         TIME_HUNDREDTH,
@@ -48,12 +58,21 @@ public record LabAction(Type verb, List<String> words) {
         LET_GO(ArgType.NUMBER),
         LOSE(ArgType.NUMBER),
         LESSON_START(ArgType.NAME),
+        LESSON_START_ETCD(ArgType.NAME),
+        /** Runs the step's command with this number; the page never sends a command line. */
+        LESSON_RUN(ArgType.NUMBER),
+        LESSON_ANSWER(ArgType.TEXT),
         LESSON_PREDICT(ArgType.NUMBER),
         LESSON_CHECK,
         LESSON_HINT,
         LESSON_SOLVE,
         LESSON_RESET,
-        LESSON_NEXT;
+        LESSON_NEXT,
+        INCIDENT_START(ArgType.NAME),
+        INCIDENT_START_ETCD(ArgType.NAME),
+        INCIDENT_HINT,
+        INCIDENT_FINISH,
+        INCIDENT_GIVE_UP;
 
         private final List<ArgType> argTypes;
 
@@ -64,8 +83,9 @@ public record LabAction(Type verb, List<String> words) {
 
     private enum ArgType {
         NAME("[A-Za-z0-9][A-Za-z0-9._-]{0,62}", "a name has letters, digits, '.', '_' and '-'"),
+        NAMES("[A-Za-z0-9][A-Za-z0-9._,-]{0,999}", "name one or more nodes, with commas"),
         NUMBER("[0-9]{1,18}", "expected a number"),
-        TEXT("[^\\x00]{1,1000}", "a key or value has 1 to 1000 characters");
+        TEXT("[^\\x00]{1,1000}", "a key, value or answer has 1 to 1000 characters");
 
         private final Pattern pattern;
         private final String rule;

@@ -79,9 +79,27 @@ public sealed interface LabEvent {
     @JsonTypeName("flow")
     record Flow(String from, String to, Map<String, Long> kinds, long bytes) implements LabEvent {}
 
-    /** The membership, from the most up-to-date node. */
+    /**
+     * A sample of a node's metrics.
+     *
+     * @param fsyncMillis the mean WAL fsync time since the last sample; empty if there was no fsync
+     * @param leaderChanges since the node started
+     */
+    @JsonTypeName("metrics")
+    record Metrics(String name, Optional<Double> fsyncMillis, long leaderChanges, long dbBytes)
+            implements LabEvent {}
+
+    /** The cluster ID that a node reports, in hex. */
+    @JsonTypeName("cluster")
+    record Cluster(String name, String id) implements LabEvent {}
+
+    /** The membership and ID of the lab's largest cluster, from its most up-to-date node. */
     @JsonTypeName("members")
-    record Members(List<Member> members) implements LabEvent {}
+    record Members(List<Member> members, Optional<String> cluster) implements LabEvent {
+        public Members(List<Member> members) {
+            this(members, Optional.empty());
+        }
+    }
 
     /** All active faults. */
     @JsonTypeName("faults")
@@ -141,8 +159,58 @@ public sealed interface LabEvent {
             List<String> hints,
             Optional<String> why,
             Optional<String> notice,
-            Optional<Map<String, String>> html)
+            Optional<Map<String, String>> html,
+            Optional<StepControls> controls)
             implements LabEvent {}
+
+    /**
+     * What a learner can do in a step.
+     *
+     * @param began when the lesson was started or reset
+     * @param commands those of {@code lesson run}, in its order
+     * @param question a question about the live cluster
+     * @param choices its possible answers; none for free text
+     * @param usesIncident whether an incident is a part of the lesson, and does not replace it
+     */
+    record StepControls(
+            long began,
+            List<String> commands,
+            Optional<String> question,
+            List<String> choices,
+            boolean usesIncident) {}
+
+    /** The built-in lessons and incidents, and the names of the completed lessons. */
+    @JsonTypeName("course")
+    record Course(List<CourseItem> lessons, List<CourseItem> incidents, List<String> finished)
+            implements LabEvent {}
+
+    /** A lesson or incident that can be started. */
+    record CourseItem(String name, String title, String track, int minutes) {}
+
+    /** The lab's open or last incident, if any. */
+    @JsonTypeName("pager")
+    record Pager(Optional<Incident> incident) implements LabEvent {}
+
+    /**
+     * An attempt at an incident.
+     *
+     * @param name {@code random} while the name is hidden
+     * @param state {@code open}, {@code repaired} or {@code given-up}
+     * @param costs the points taken off, with their reasons
+     * @param debrief the lines of the report, once it has ended
+     */
+    record Incident(
+            String name,
+            String state,
+            String headline,
+            String text,
+            long began,
+            Optional<Long> ended,
+            String par,
+            int points,
+            List<String> costs,
+            List<String> hints,
+            List<String> debrief) {}
 
     /**
      * A question asked before the action.

@@ -45,7 +45,7 @@ public final class EventLogFile implements Consumer<TimedEvent> {
 
     @Override
     public synchronized void accept(TimedEvent timed) {
-        if (!EventWindow.isSignificant(timed.event()) || timed.event() instanceof LabEvent.Lesson) {
+        if (!EventWindow.isSignificant(timed.event()) || isLearnerState(timed.event())) {
             return;
         }
         view = view.with(timed.event());
@@ -59,6 +59,12 @@ public final class EventLogFile implements Consumer<TimedEvent> {
         } catch (IOException _) {
             return; // the lab is being taken down, or its disk is full
         }
+    }
+
+    private static boolean isLearnerState(LabEvent event) {
+        return event instanceof LabEvent.Lesson
+                || event instanceof LabEvent.Course
+                || event instanceof LabEvent.Pager;
     }
 
     private void begin(long at) throws IOException {

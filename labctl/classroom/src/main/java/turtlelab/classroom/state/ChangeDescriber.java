@@ -16,7 +16,9 @@ public record ChangeDescriber(LabViewState before) {
                 switch (event) {
                     case LabEvent.Node node -> node(node).stream();
                     case LabEvent.Role role -> role(role).stream();
-                    case LabEvent.Members(var members) -> members(members);
+                    case LabEvent.Cluster cluster -> cluster(cluster).stream();
+                    case LabEvent.Members(var members, var cluster) when isSameCluster(cluster) ->
+                            members(members);
                     case LabEvent.Faults(var faults) -> faults(faults);
                     case LabEvent.Clock clock
                             when Double.compare(clock.rate(), before.rate()) != 0 ->
@@ -68,6 +70,19 @@ public record ChangeDescriber(LabViewState before) {
                                     : "";
                 };
         return about(Topic.ELECTION, role.name(), text);
+    }
+
+    private Optional<Moment> cluster(LabEvent.Cluster now) {
+        return before.membersCluster()
+                .filter(it -> !it.equals(now.id()))
+                .map(it -> "has cluster ID %s, not %s".formatted(now.id(), it))
+                .flatMap(it -> about(Topic.MEMBERS, now.name(), it));
+    }
+
+    /** The member list of another cluster is no change of membership. */
+    private boolean isSameCluster(Optional<String> cluster) {
+        var known = before.membersCluster();
+        return known.isEmpty() || cluster.isEmpty() || known.equals(cluster);
     }
 
     private Stream<Moment> members(List<LabEvent.Member> now) {

@@ -1,5 +1,6 @@
 package turtlelab.classroom.state;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,6 +50,7 @@ public final class LabViewState {
         if (event instanceof LabEvent.Node node && node.condition() == LabEvent.Health.STOPPED) {
             next.remove(
                     new Slot(LabEvent.Role.class, node.name())); // the role ends with the process
+            next.remove(new Slot(LabEvent.Cluster.class, node.name()));
         }
         return new LabViewState(next);
     }
@@ -102,8 +104,35 @@ public final class LabViewState {
                 .toList();
     }
 
+    /** The leader of the largest cluster. */
     public Optional<String> leader() {
-        return inRole(LabEvent.RaftRole.LEADER).stream().findFirst().map(LabEvent.Role::name);
+        return inRole(LabEvent.RaftRole.LEADER).stream()
+                .map(LabEvent.Role::name)
+                .filter(it -> !isInOtherCluster(it))
+                .findFirst();
+    }
+
+    /** The responding nodes by cluster ID, largest cluster first. A sound lab has one. */
+    public List<Map.Entry<String, List<String>>> clusters() {
+        var byId = new LinkedHashMap<String, List<String>>();
+        nodes().stream()
+                .filter(this::responds)
+                .flatMap(name -> state(LabEvent.Cluster.class, name).stream())
+                .forEach(
+                        it -> byId.computeIfAbsent(it.id(), _ -> new ArrayList<>()).add(it.name()));
+        return byId.entrySet().stream()
+                .sorted(Comparator.comparingInt(it -> -it.getValue().size()))
+                .toList();
+    }
+
+    /** Whether the node's cluster ID differs from that of the largest cluster. */
+    public boolean isInOtherCluster(String name) {
+        return clusters().stream().skip(1).anyMatch(it -> it.getValue().contains(name));
+    }
+
+    /** The ID of the cluster that {@link #members} belong to. */
+    public Optional<String> membersCluster() {
+        return state(LabEvent.Members.class, "").flatMap(LabEvent.Members::cluster);
     }
 
     public List<LabEvent.Member> members() {
@@ -176,10 +205,13 @@ public final class LabViewState {
                     case LabEvent.Node it -> Optional.of(it.name());
                     case LabEvent.Role it -> Optional.of(it.name());
                     case LabEvent.Log it -> Optional.of(it.name());
+                    case LabEvent.Cluster it -> Optional.of(it.name());
+                    case LabEvent.Course _, LabEvent.Pager _ -> Optional.of("");
                     case LabEvent.Lab _, LabEvent.Members _, LabEvent.Faults _ -> Optional.of("");
                     case LabEvent.Clock _, LabEvent.Caption _, LabEvent.Lesson _ -> Optional.of("");
                     case LabEvent.Patience _,
                             LabEvent.Progress _,
+                            LabEvent.Metrics _,
                             LabEvent.Message _,
                             LabEvent.Flow _ ->
                             Optional.empty();

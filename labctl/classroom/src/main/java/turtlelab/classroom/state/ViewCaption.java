@@ -15,6 +15,12 @@ public record ViewCaption(LabViewState view) {
         if (view.nodes().stream().allMatch(it -> view.node(it).isEmpty())) {
             return "Nothing is known yet.";
         }
+        var clusters = view.clusters();
+        if (clusters.size() > 1) {
+            return clusters.stream()
+                    .map(it -> "%s (%s)".formatted(it.getKey(), String.join(", ", it.getValue())))
+                    .collect(Collectors.joining(" and ", clusters.size() + " cluster IDs: ", "."));
+        }
         var leaders = view.inRole(LabEvent.RaftRole.LEADER);
         return switch (leaders.size()) {
             case 0 -> leaderless();

@@ -1,13 +1,15 @@
 // @ts-check
 // The page is a function of a journal and a time: live, frozen and replay share one path.
 
+import { Graphs } from "./draw/graphs.js";
 import { Headline } from "./draw/headline.js";
 import { Lists } from "./draw/lists.js";
 import { Logs } from "./draw/logs.js";
 import { Pond } from "./draw/diagram.js";
 import { Timeline } from "./draw/timeline.js";
 import { Playhead } from "./model/playhead.js";
-import { Client } from "./panel/client.js";
+import { CoursePanel } from "./panel/course.js";
+import { IncidentPanel } from "./panel/incident.js";
 import { Hands } from "./panel/actions.js";
 import { listenToKeys } from "./panel/keyboard.js";
 import { LessonPanel } from "./panel/lesson.js";
@@ -25,12 +27,14 @@ const playhead = new Playhead();
 const choice = { turtle: "" };
 const parts = [
   new Hands(choice, playhead),
-  new Client(choice, playhead),
   new SlowMotion(choice, playhead),
   new LessonPanel(playhead),
+  new CoursePanel(playhead),
+  new IncidentPanel(),
   new Replay(stream, playhead),
   new Headline(stream),
   new Pond(choice),
+  new Graphs(),
   new Logs(),
   new Lists(playhead),
   new Timeline(playhead),

@@ -137,4 +137,30 @@ class LabViewStateTest {
         assertThat(described(after(), new LabEvent.Clock(0.1, true, "")))
                 .containsExactly("time runs 10 times slower");
     }
+
+    @Test
+    void twoClusterIdsAreReportedAndTheLargerClusterCounts() {
+        var view =
+                after(
+                        role("t2", RaftRole.LEADER, 2, "t2"),
+                        new LabEvent.Cluster("t1", "bb"),
+                        new LabEvent.Cluster("t2", "aa"),
+                        new LabEvent.Cluster("t3", "aa"));
+
+        assertThat(new ViewCaption(view).text())
+                .isEqualTo("2 cluster IDs: aa (t2, t3) and bb (t1).");
+        assertThat(view.leader()).contains("t2");
+    }
+
+    @Test
+    void theMemberListOfAnotherClusterRemovesNobody() {
+        var one = new LabEvent.Member("1", "t1", false, true);
+        var two = new LabEvent.Member("2", "t2", false, true);
+        var changes =
+                new ChangeDescriber(
+                        after(new LabEvent.Members(List.of(one, two), Optional.of("aa"))));
+
+        assertThat(changes.of(new LabEvent.Members(List.of(one), Optional.of("bb")))).isEmpty();
+        assertThat(changes.of(new LabEvent.Members(List.of(one), Optional.of("aa")))).hasSize(1);
+    }
 }

@@ -16,7 +16,9 @@ import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.StdStreams;
 import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.incident.IncidentSource;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lesson.CourseSource;
 import turtlelab.labctl.lesson.LessonSource;
 import turtlelab.labctl.render.Terminal;
 import turtlelab.labctl.view.LabActionExecutor;
@@ -52,8 +54,13 @@ final class ViewSession implements AutoCloseable {
 
     /** Starts observing, which keeps a small machine busy for a moment. */
     void begin() {
-        var lessons = new LessonSource(options.folder(), this::currentLab);
-        observer = Optional.of(new LabMonitor(this::currentLab, journal, time, List.of(lessons)));
+        var folder = options.folder();
+        var sources =
+                List.of(
+                        new LessonSource(folder, this::currentLab),
+                        new CourseSource(folder, options.session().context().programLocator()),
+                        new IncidentSource(folder));
+        observer = Optional.of(new LabMonitor(this::currentLab, journal, time, sources));
     }
 
     EventJournal journal() {

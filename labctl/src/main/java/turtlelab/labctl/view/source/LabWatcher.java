@@ -144,14 +144,34 @@ final class LabWatcher implements AutoCloseable {
         var view = journal.view();
         var furthest =
                 view.nodes().stream()
+                        .filter(name -> !view.isInOtherCluster(name))
                         .flatMap(name -> view.log(name).stream())
                         .max(Comparator.comparingLong(LabEvent.Log::applied))
                         .map(LabEvent.Log::name);
         var source = view.leader().or(() -> furthest);
         source.flatMap(name -> LabMembership.fetch(lab, lab.lab().node(name)))
-                .map(known -> known.members().stream().map(this::member).toList())
-                .ifPresent(members -> journal.publish(new LabEvent.Members(members)));
+                .ifPresent(this::publishMembers);
         membersPolledAt = source.map(_ -> lab.time().nanos());
+    }
+
+    /** A changed list may come from a node that has just restarted as another cluster. */
+    private void publishMembers(LabMembership known) {
+        var members = known.members().stream().map(this::member).toList();
+        var name = known.source().name();
+        var view = journal.view();
+        var largest = view.clusters().stream().findFirst().map(Map.Entry::getKey);
+        if (members.equals(view.members()) && largest.equals(view.membersCluster())) {
+            return;
+        }
+        var cluster =
+                lab.client(known.source())
+                        .status()
+                        .toOptional()
+                        .flatMap(it -> NodeWatcher.cluster(name, it));
+        cluster.ifPresent(journal::publish);
+        if (!journal.view().isInOtherCluster(name)) {
+            journal.publish(new LabEvent.Members(members, cluster.map(LabEvent.Cluster::id)));
+        }
     }
 
     private LabEvent.Member member(RemoteMember member) {

@@ -61,7 +61,8 @@ final class NodeWatcher implements AutoCloseable {
                     health.report();
                     return STALENESS_POLL;
                 });
-        pollers.add("metrics", this::pollMetricsWithoutInspector);
+        var sampler = new MetricsSampler(node.name());
+        pollers.add("metrics", () -> pollMetrics(sampler));
         pollers.add("failures", this::awaitFailures);
     }
 
@@ -70,10 +71,16 @@ final class NodeWatcher implements AutoCloseable {
         newFailures.release();
     }
 
-    private Duration pollMetricsWithoutInspector() {
+    private Duration pollMetrics(MetricsSampler sampler) {
         if (!health.hasInspector()) {
             signalFailures();
         }
+        lab.get()
+                .client(node)
+                .metrics(MetricsSampler.METRICS)
+                .toOptional()
+                .flatMap(sampler::sample)
+                .ifPresent(it -> listener.accept(List.of(it)));
         return METRICS_POLL;
     }
 
@@ -104,8 +111,16 @@ final class NodeWatcher implements AutoCloseable {
 
     private void onStatus(NodeStatus status) {
         names.put(status.memberId(), node.name());
+        cluster(node.name(), status).ifPresent(it -> listener.accept(List.of(it)));
         var leader = names.getOrDefault(status.leader(), Long.toHexString(status.leader()));
         health.onStatus(status, Optional.of(leader).filter(_ -> status.knowsALeader()));
+    }
+
+    /** Empty if the status has no cluster ID. */
+    static Optional<LabEvent.Cluster> cluster(String name, NodeStatus status) {
+        return Optional.of(status.clusterId())
+                .filter(id -> id != 0)
+                .map(id -> new LabEvent.Cluster(name, Long.toHexString(id)));
     }
 
     private Duration findProcess() {

@@ -11,7 +11,7 @@ import { turtles } from "../model/turtles.js";
 import { links } from "./links.js";
 import { Messages } from "./messages.js";
 import { changes, set, shape } from "./primitives.js";
-import { degrees, frame, places } from "./layout.js";
+import { degrees, frame, isCrowded, places } from "./layout.js";
 import { TurtleShape } from "./turtle.js";
 
 /** Events arrive in batches; without this lag a message would first appear mid-link. */
@@ -42,8 +42,8 @@ export class Pond {
   /** @param {Scene} scene */
   draw(scene) {
     const { state, time, journal, choice, live } = scene;
-    const { lab, health, roles, members, faults } = state;
-    if (this.#changed(lab, health, roles, members, faults, choice.turtle, choice.trial)) {
+    const { lab, health, roles, members, faults, clusters } = state;
+    if (this.#changed(lab, health, roles, members, faults, clusters, choice.turtle, choice.trial)) {
       this.#drawStill(scene);
     }
     const moving = !(REDUCED_MOTION.matches && state.clock.rate === 1 && live);
@@ -61,7 +61,6 @@ export class Pond {
     this.#turtles = turtles(state);
     this.#places = places(this.#turtles.map(({ name }) => name));
     set(this.#root, { viewBox: frame([...this.#places.values()]) });
-    this.#root.classList.toggle("crowded", this.#turtles.length > 5);
     const wouldBeCut = (/** @type {string[]} */ ...ends) => isCutBy(choice.trial?.deed, ends);
     this.#links.replaceChildren(...links(this.#places, state.faults, wouldBeCut));
     for (const [name, { root }] of this.#shapes) {
@@ -87,6 +86,7 @@ export class Pond {
     const away = leader ? degrees(at, leader) : degrees(middle, at);
     drawn.draw(turtle, {
       at,
+      crowded: isCrowded(this.#places.size),
       gaze: role?.role === "leader" ? 0 : away + 90,
       chosen: this.#choice.turtle === name,
       doomed: turtle.heard && this.#choice.trial?.without.includes(name) === true,

@@ -20,7 +20,7 @@ export class Headline {
   draw(scene) {
     const { lab, caption } = scene.state;
     const count = lab?.nodes.length === 1 ? "1 turtle" : `${lab?.nodes.length} turtles`;
-    write(byId("where"), lab ? `${count}, ${lab.engine}, ${lab.driver}` : "");
+    write(byId("where"), lab?.nodes.length ? `${count}, ${lab.engine}, ${lab.driver}` : "");
     write(byId("caption"), caption || "Waiting for the lab's state.");
     const [kind, text] = this.#status(scene);
     set(byId("corner"), { class: kind });

@@ -6,15 +6,25 @@
 const WIDER = 1.18;
 const MARGIN = { side: 105, top: 84, bottom: 132 };
 const LEAST = { width: 560, height: 440 };
+const CROWDED_MARGIN = { side: 215, top: 70, bottom: 70 };
+
+/**
+ * Labels below the turtles of such a ring would cover their neighbours, so they go outside it.
+ * @param {number} count
+ */
+export function isCrowded(count) {
+  return count > 5;
+}
 
 /** @param {string[]} names */
 export function places(names) {
   const count = names.length;
-  const radius = count < 2 ? 0 : Math.max(count === 4 ? 175 : 150, count * 37);
+  const [spacing, wider] = isCrowded(count) ? [30, 1] : [37, WIDER];
+  const radius = count < 2 ? 0 : Math.max(count === 4 ? 175 : 150, count * spacing);
   const start = count === 2 ? Math.PI : -Math.PI / 2;
   return new Map(names.map((name, i) => {
     const angle = start + (2 * Math.PI * i) / count;
-    return [name, { x: WIDER * radius * Math.cos(angle), y: radius * Math.sin(angle) }];
+    return [name, { x: wider * radius * Math.cos(angle), y: radius * Math.sin(angle) }];
   }));
 }
 
@@ -23,9 +33,10 @@ export function places(names) {
  * @param {Point[]} points
  */
 export function frame(points) {
-  const top = Math.min(0, ...points.map(({ y }) => y)) - MARGIN.top;
-  const bottom = Math.max(0, ...points.map(({ y }) => y)) + MARGIN.bottom;
-  const reach = Math.max(0, ...points.map(({ x }) => Math.abs(x))) + MARGIN.side;
+  const margin = isCrowded(points.length) ? CROWDED_MARGIN : MARGIN;
+  const top = Math.min(0, ...points.map(({ y }) => y)) - margin.top;
+  const bottom = Math.max(0, ...points.map(({ y }) => y)) + margin.bottom;
+  const reach = Math.max(0, ...points.map(({ x }) => Math.abs(x))) + margin.side;
   const width = Math.max(LEAST.width, 2 * reach);
   const height = Math.max(LEAST.height, bottom - top);
   return [-width / 2, (top + bottom - height) / 2, width, height].map(Math.round).join(" ");
@@ -65,7 +76,7 @@ export function freeSpot(from, to, turtles) {
   const spots = [0.5, 0.65, 0.35, 0.88, 0.12].map((way) => along(from, to, way));
   const isFree = (/** @type {Point} */ { x, y }) =>
     !turtles.some((it) => Math.abs(x - it.x) < 70 && y - it.y > 55 && y - it.y < 132);
-  return spots.find(isFree) ?? spots[0];
+  return isCrowded(turtles.length) ? spots[0] : (spots.find(isFree) ?? spots[0]);
 }
 
 /** @param {Point} point */

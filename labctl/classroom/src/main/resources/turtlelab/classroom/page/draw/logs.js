@@ -1,10 +1,11 @@
 // @ts-check
 // The logs as a table. Appended, committed and applied are outline, filled and underlined.
 
+/** @import { Progress } from "../model/events.js" */
 /** @import { Scene } from "../scene.js" */
 /** @import { Cell, Strip } from "../model/log-tails.js" */
 import { byId, element, write } from "../../web/text.js";
-import { COLUMNS, strips } from "../model/log-tails.js";
+import { COLUMNS, leaderProgress, strips } from "../model/log-tails.js";
 import { changes, tint } from "./primitives.js";
 
 const STAGES = {
@@ -16,8 +17,10 @@ const STAGES = {
   applied: "committed and applied",
 };
 
-/** Display names for the entry kinds whose wire value is not self-explanatory. */
-const KIND_NAMES = new Map([
+/** The display names of the entries that the cluster writes for itself. */
+const INTERNAL = new Map([
+  ["empty", "no-op"],
+  ["version", "cluster version"],
   ["compare", "hash check"],
   ["name", "member attributes"],
   ["members", "configuration change"],
@@ -28,17 +31,21 @@ export class Logs {
 
   /** @param {Scene} scene */
   draw({ state }) {
-    if (!this.#changed(state.lab, state.logs, state.health, state.members)) return;
+    const { lab, logs, health, members, clusters } = state;
+    const progress = leaderProgress(state);
+    const peers = JSON.stringify(progress?.peers);
+    if (!this.#changed(lab, logs, health, members, clusters, peers)) return;
     const { indexes, rows, copies, voters, needed } = strips(state);
     const count = (/** @type {number} */ many) =>
       element("td", { class: many >= needed ? "enough" : "" }, many > 0 ? String(many) : "");
+    const columns = [...indexes.map(column), ...progressColumns(progress)];
     byId("logs").replaceChildren(
-      element("thead", {}, element("tr", {}, heading("col", "index"), ...indexes.map(column))),
-      element("tbody", {}, ...rows.map(row)),
+      element("thead", {}, element("tr", {}, heading("col", "index"), ...columns)),
+      element("tbody", {}, ...rows.map((strip) => row(strip, progress))),
       element("tfoot", {}, element("tr", {}, heading("row", "replicas"), ...copies.map(count))),
     );
-    write(byId("logs-title"), `Logs, from index ${indexes[0]}`);
-    write(byId("needed"), voters > 0 ? `quorum: ${needed} of ${voters}` : "");
+    const quorum = voters > 0 ? `; quorum is ${needed} of ${voters}` : "";
+    write(byId("logs-title"), `Logs from index ${indexes[0]}${quorum}`);
   }
 }
 
@@ -50,27 +57,46 @@ function heading(scope, text) {
   return element("th", { scope }, text);
 }
 
-/** @param {number} index only two digits fit; the title has the full index */
-function column(index) {
-  const short = String(index).slice(-2);
-  return element("th", { scope: "col", "aria-label": index }, short);
+/** @param {number} index only three characters fit */
+function short(index) {
+  return index < 1000 ? String(index) : `…${String(index).slice(-2)}`;
 }
 
-/** @param {Strip} strip */
-function row({ name, cells, instead }) {
+/** @param {number} index */
+function column(index) {
+  return element("th", { scope: "col", "aria-label": index }, short(index));
+}
+
+/** @param {Progress | undefined} progress */
+function progressColumns(progress) {
+  return (progress ? ["match", "next"] : []).map((label) => {
+    const title = `${label}Index at ${progress?.name}`;
+    return element("th", { scope: "col", class: "progress", title }, label);
+  });
+}
+
+/**
+ * @param {Strip} strip
+ * @param {Progress | undefined} progress
+ */
+function row({ name, cells, instead }, progress) {
+  const peer = progress?.peers.find((each) => each.name === name);
+  const known = (peer ? [peer.matchIndex, peer.nextIndex] : []).map((index) =>
+    element("td", { class: "progress", title: index }, short(index)));
   const rest = instead
     ? [element("td", { colspan: COLUMNS }, element("span", { class: "instead" }, instead))]
     : cells.map(cell);
-  return element("tr", {}, heading("row", name), ...rest);
+  return element("tr", {}, heading("row", name), ...rest, ...known);
 }
 
 /** @param {Cell} cell */
 function cell({ index, stage, entry }) {
-  const kind = entry && (KIND_NAMES.get(entry.kind) ?? entry.kind);
+  const kind = entry && (INTERNAL.get(entry.kind) ?? entry.kind);
   const what = entry ? `term ${entry.term}, ${kind} ${entry.key ?? ""}`.trim() : "";
   const words = [what, STAGES[stage]].filter(Boolean).join(", ");
   const sign = stage === "untold" ? "?" : String(entry?.term ?? "");
   const box = element("span", { class: `entry ${stage}`, "aria-hidden": "true" }, sign);
+  box.classList.toggle("internal", INTERNAL.has(entry?.kind ?? ""));
   const spoken = element("span", { class: "spoken" }, words);
   return element("td", { title: `${index}: ${words}` }, tint(box, entry?.term), spoken);
 }

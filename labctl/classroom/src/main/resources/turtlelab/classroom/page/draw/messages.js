@@ -79,7 +79,7 @@ export class Messages {
     const width = 16 + text.length * 8;
     const hollow = /^pre|^heartbeat./.test(kind);
     const drawn = shape("g", { class: classes("message", fate, hollow && "hollow") },
-      shape("title", {}, message ? tell(message) : name),
+      shape("title", {}, message ? tellFields(message) : name),
       radius > 0
         ? shape("circle", { r: fate === "held" ? Math.max(radius, 8) : radius })
         : shape("rect", { x: -width / 2, y: -11, width, height: 22, rx: 6 }),
@@ -93,4 +93,13 @@ export class Messages {
 export function tell({ kind, from, to, term, entries }) {
   const load = entries > 0 ? `, ${entries} ${entries === 1 ? "entry" : "entries"}` : "";
   return `${displayName(kind)} from ${from} to ${to}, term ${term}${load}`;
+}
+
+/**
+ * The same with the RPC's arguments, such as prevLogIndex.
+ * @param {Message} message
+ */
+export function tellFields(message) {
+  const fields = Object.entries(message.fields ?? {}).map(([name, value]) => `${name}=${value}`);
+  return [tell(message), ...fields].join(", ");
 }

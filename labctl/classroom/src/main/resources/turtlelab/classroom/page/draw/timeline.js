@@ -13,6 +13,8 @@ const NEAR = 60_000;
 const NARROWEST = 20_000;
 const MIN_LANES = 2;
 const MAX_LANES = 6;
+/** On a short screen the timeline leaves the height to the cluster. */
+const SHORT_SCREEN = matchMedia("(max-height: 820px)");
 /** A shorter span gets no extra lane, which would shift the layout. */
 const BRIEF = 3000;
 /** @type {Record<string, string>} */
@@ -120,7 +122,7 @@ export class Timeline {
  * @param {number} now
  */
 function lanes(spans, now) {
-  const busyUntil = Array(MAX_LANES).fill(-Infinity);
+  const busyUntil = Array(SHORT_SCREEN.matches ? MIN_LANES + 1 : MAX_LANES).fill(-Infinity);
   return spans.map(({ kind, from, to }) => {
     if (kind === "reign" || kind === "gap") return 0;
     const open = busyUntil.slice(0, Math.min(to, now) - from < BRIEF ? MIN_LANES : MAX_LANES);

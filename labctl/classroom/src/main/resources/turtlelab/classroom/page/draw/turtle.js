@@ -58,17 +58,17 @@ export class TurtleShape {
 
   /**
    * @param {Turtle} turtle
-   * @param {{at: Point, gaze: number, chosen: boolean, doomed: boolean}} pose
+   * @param {{at: Point, gaze: number, chosen: boolean, doomed: boolean, crowded: boolean}} pose
    */
-  draw(turtle, { at, gaze, chosen, doomed }) {
+  draw(turtle, { at, gaze, chosen, doomed, crowded }) {
     const { role, condition, learner, faults, reason } = turtle;
     const trouble = faults.map(({ kind }) => kind).join(", ") || reason;
     const troubled = turtle.heard && trouble !== "";
     set(this.root, {
       class: classes("turtle", role?.role ?? "silent", condition, learner && "small",
-        troubled && "troubled", doomed && "doomed"),
+        troubled && "troubled", doomed && "doomed",
+        crowded && (at.x < -1 ? "label-left" : "label-right")),
       transform: translate(at),
-      "aria-label": describe(turtle),
       "aria-pressed": chosen,
     });
     tint(this.root, role?.term);
@@ -78,7 +78,7 @@ export class TurtleShape {
     write(this.#word, turtle.word);
     const note = remark(turtle, troubled ? trouble : "");
     set(this.#note, { class: classes("note", (doomed || note === trouble) && "trouble") });
-    write(this.#note, doomed ? "would be unavailable" : shorten(note, 26));
+    write(this.#note, doomed ? "would be unavailable" : shorten(note, crowded ? 18 : 26));
     this.#turn += ((((gaze - this.#turn) % 360) + 540) % 360) - 180; // the shorter way round
     this.#body.style.rotate = `${this.#turn}deg`;
   }

@@ -14,11 +14,16 @@
  *   entries?: Entry[]}} Log
  * @typedef {{type: "message", number: number, from: string, to: string, kind: string,
  *   term: number, index: number, entries: number, sent: number, arrives?: number,
- *   fate: "passed" | "held" | "lost"}} Message
+ *   fate: "passed" | "held" | "lost", fields?: Record<string, number>}} Message
+ * @typedef {{type: "progress", name: string,
+ *   peers: {name: string, nextIndex: number, matchIndex: number}[]}} Progress
+ * @typedef {{type: "metrics", name: string, fsyncMillis?: number, leaderChanges: number,
+ *   dbBytes: number}} Metrics
+ * @typedef {{type: "cluster", name: string, id: string}} Cluster
  * @typedef {{type: "flow", from: string, to: string, kinds?: Record<string, number>,
  *   bytes: number}} Flow
  * @typedef {{id: string, name: string, learner: boolean, started: boolean}} Member
- * @typedef {{type: "members", members?: Member[]}} Members
+ * @typedef {{type: "members", members?: Member[], cluster?: string}} Members
  * @typedef {{from: string, to: string}} Link
  * @typedef {{id: number, kind: string, words: string, nodes?: string[], links?: Link[],
  *   ends?: number}} Fault
@@ -32,10 +37,20 @@
  *   because?: string}} Prediction
  * @typedef {{type: "lesson", name?: string, title: string, goal: string, step: number,
  *   steps: number, text?: string, prediction?: Prediction, unmet?: string, hints?: string[],
- *   why?: string, notice?: string, html?: Record<string, string>}} Lesson
+ *   why?: string, notice?: string, html?: Record<string, string>, controls?: StepControls}} Lesson
+ * @typedef {{began: number, commands: string[], question?: string, choices: string[],
+ *   usesIncident: boolean}} StepControls
+ * @typedef {{name: string, title: string, track: string, minutes: number}} CourseItem
+ * @typedef {{type: "course", lessons: CourseItem[], incidents: CourseItem[],
+ *   finished: string[]}} Course
+ * @typedef {{name: string, state: "open" | "repaired" | "given-up", headline: string, text: string,
+ *   began: number, ended?: number, par: string, points: number, costs: string[], hints: string[],
+ *   debrief: string[]}} Incident
+ * @typedef {{type: "pager", incident?: Incident}} Pager
  *
  * @typedef {(Lab | Health | Role | Patience | Log | Message | Flow | Members | Faults | Key
- *   | Unlisted | Clock | Caption | Moment | Lesson) & {at: number}} Seen
+ *   | Unlisted | Clock | Caption | Moment | Lesson | Progress | Metrics | Cluster | Course
+ *   | Pager) & {at: number}} Seen
  */
 
 export {};

@@ -18,13 +18,14 @@ export const COLUMNS = 10;
 export function strips(state) {
   const all = turtles(state).map((turtle) => ({
     ...turtle,
-    log: turtle.heard ? state.logs.get(turtle.name) : undefined,
+    log: turtle.heard && !turtle.foreign ? state.logs.get(turtle.name) : undefined,
   }));
   const logs = all.flatMap(({ log }) => log ?? []);
   const first = Math.max(1, Math.max(0, ...logs.map(end)) + 2 - COLUMNS);
   const indexes = Array.from({ length: COLUMNS }, (_, column) => first + column);
   /** @type {Strip[]} */
-  const rows = all.map(({ name, log, heard, word }) => {
+  const rows = all.map(({ name, log, heard, word, foreign }) => {
+    if (foreign) return { name, cells: [], instead: "in another cluster" };
     if (!log) return { name, cells: [], instead: heard ? "unknown" : `unknown: ${word}` };
     if (end(log) < first - 1) return { name, cells: [], instead: `far behind, at ${end(log)}` };
     return { name, cells: indexes.map((index) => cell(log, index, logs)) };
@@ -33,6 +34,18 @@ export function strips(state) {
   const voting = rows.filter(({ name }) => voters.has(name));
   const copies = indexes.map((_, column) => mostAlike(voting.map(({ cells }) => cells[column])));
   return { indexes, rows, copies, voters: voters.size, needed: Math.floor(voters.size / 2) + 1 };
+}
+
+/**
+ * The nextIndex and matchIndex that the leader of the highest term keeps, if it reports them.
+ * @param {State} state
+ */
+export function leaderProgress(state) {
+  const leader = turtles(state)
+    .flatMap(({ role, foreign }) => (role?.role === "leader" && !foreign ? role : []))
+    .sort((one, other) => other.term - one.term)
+    .at(0);
+  return leader && state.progress.get(leader.name);
 }
 
 /** @param {Log} log */

@@ -6,6 +6,7 @@
 
 const ENTRIES_KEPT = 64;
 const KEYS_KEPT = 50;
+const SAMPLES_KEPT = 60;
 const HELD_KEPT = 200;
 
 /**
@@ -22,6 +23,12 @@ const HELD_KEPT = 200;
  * @property {Events.Clock} clock
  * @property {string} caption
  * @property {Events.Lesson} [lesson]
+ * @property {Events.Course} [course]
+ * @property {Events.Incident} [incident]
+ * @property {string} [cluster] the ID of the cluster that has these members
+ * @property {Map<string, string>} clusters the ID that each node reports
+ * @property {Map<string, Events.Progress>} progress by leader
+ * @property {Map<string, (Events.Metrics & {at: number})[]>} metrics the oldest first
  */
 
 /** @type {State} */
@@ -30,6 +37,9 @@ export const NOTHING = {
   roles: new Map(),
   patience: new Map(),
   logs: new Map(),
+  clusters: new Map(),
+  progress: new Map(),
+  metrics: new Map(),
   members: [],
   faults: [],
   held: [],
@@ -45,12 +55,19 @@ export const NOTHING = {
  */
 export function fold(state, event) {
   switch (event.type) {
-    case "lab": return { ...state, lab: event };
+    case "lab": return { ...(event.nodes.length > 0 ? state : withoutLab(state)), lab: event };
     case "node": return { ...state, health: new Map(state.health).set(event.name, event) };
     case "role": return { ...state, roles: new Map(state.roles).set(event.name, event) };
     case "patience": return { ...state, patience: new Map(state.patience).set(event.name, event) };
     case "log": return { ...state, logs: withLog(state.logs, event) };
-    case "members": return { ...state, members: event.members ?? [] };
+    case "members": return { ...state, members: event.members ?? [], cluster: event.cluster };
+    case "cluster":
+      return { ...state, clusters: new Map(state.clusters).set(event.name, event.id) };
+    case "progress": return { ...state, progress: new Map(state.progress).set(event.name, event) };
+    case "metrics": {
+      const samples = [...(state.metrics.get(event.name) ?? []), event].slice(-SAMPLES_KEPT);
+      return { ...state, metrics: new Map(state.metrics).set(event.name, samples) };
+    }
     case "faults": return { ...state, faults: event.faults ?? [] };
     case "message": return withMessage(state, event);
     case "key":
@@ -58,8 +75,18 @@ export function fold(state, event) {
     case "clock": return withClock(state, event, event.at);
     case "caption": return { ...state, caption: event.text };
     case "lesson": return { ...state, lesson: event };
+    case "course": return { ...state, course: event };
+    case "pager": return { ...state, incident: event.incident };
     default: return state;
   }
+}
+
+/**
+ * The next lab has nodes of the same names, but none of their keys, logs and metrics.
+ * @param {State} state
+ */
+function withoutLab({ caption, clock, members, faults, lesson, course, incident }) {
+  return { ...NOTHING, caption, clock, members, faults, lesson, course, incident };
 }
 
 /**

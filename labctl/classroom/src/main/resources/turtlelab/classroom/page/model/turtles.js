@@ -10,6 +10,7 @@
  * @property {Condition} condition
  * @property {boolean} heard whether it answers
  * @property {Role} [role] only if it answers
+ * @property {boolean} foreign whether it reports another cluster ID than most nodes
  * @property {boolean} learner
  * @property {string} word its role, or why that is not known
  * @property {string} vote
@@ -37,15 +38,19 @@ function turtle(state, name) {
   const heard = condition === "healthy" || condition === "unhealthy";
   const role = heard ? state.roles.get(name) : undefined;
   const silent = member?.started === false ? "never started" : SILENT[condition];
+  const cluster = state.clusters.get(name);
+  const foreign = Boolean(heard && cluster && state.cluster && cluster !== state.cluster);
+  const problem = state.members.length > 0 && !member ? "not a member" : reason;
   return {
     name,
+    foreign,
     condition,
     heard,
     role,
     learner: role ? role.role === "learner" : member?.learner === true,
     word: role ? roleLabel(role) : silent,
     vote: role?.vote ? `voted for ${role.vote === name ? "itself" : role.vote}` : "",
-    reason: state.members.length > 0 && !member ? "not a member" : reason,
+    reason: foreign ? "another cluster ID" : problem,
     faults: state.faults.filter((fault) => !fault.links?.length && fault.nodes?.includes(name)),
   };
 }

@@ -31,11 +31,18 @@ export function button(label, act, attributes = {}) {
   return made;
 }
 
+/** @param {string} refusal whose advice for a terminal is left out */
+function replacementWarning(refusal) {
+  const reason = refusal.replace(/^.*labctl: /s, "").replace(/: [^:]*--replace.*/s, "");
+  return `${reason}. Replacing the lab deletes all its data.`;
+}
+
 /** A panel that shows the latest action. */
 export class Proposal {
   #box;
   #onTrial;
   #quiet;
+  #onDone;
   /** Responses to earlier requests are not shown. */
   #turn = 0;
   /** @type {Element | null} */
@@ -43,13 +50,15 @@ export class Proposal {
 
   /**
    * @param {HTMLElement} box
-   * @param {{onTrial?: (trial?: Trial) => void, quiet?: (verb: string) => boolean}} manner
+   * @param {{onTrial?: (trial?: Trial) => void, quiet?: (verb: string) => boolean,
+   *   onDone?: () => void}} manner
    *   a successful `quiet` action shows only its command, since the page shows the effect
    */
-  constructor(box, { onTrial = () => {}, quiet = () => false } = {}) {
+  constructor(box, { onTrial = () => {}, quiet = () => false, onDone = () => {} } = {}) {
     this.#box = box;
     this.#onTrial = onTrial;
     this.#quiet = quiet;
+    this.#onDone = onDone;
     addEventListener("keydown", ({ key }) => key === "Escape" && this.close());
   }
 
@@ -80,13 +89,21 @@ export class Proposal {
     if (!outcome) return;
     const { ending, said, command } = outcome;
     if (ending === "refused") {
-      const insist = button("Force", () => this.perform(wish, said));
-      this.#show(ending, said, command, insist, this.#cancel());
+      const insist = () => this.perform(wish, said);
+      const replaces = said.includes("--replace");
+      const go = button(replaces ? "Replace the lab" : "Force", insist, { class: "danger" });
+      const text = replaces ? replacementWarning(said) : said;
+      this.#show(replaces ? "unsafe" : ending, text, command, go, this.#cancel());
     } else if (ending === "done") {
       this.#show(ending, this.#quiet(wish.verb) ? "" : said.trim() || "Done.", command);
+      this.#onDone();
     } else {
       this.#show(ending, said, command);
     }
+  }
+
+  get isWaiting() {
+    return this.#box.dataset.kind === "waiting";
   }
 
   close() {
@@ -127,7 +144,7 @@ export class Proposal {
     this.#onTrial();
     this.#box.dataset.kind = kind;
     this.#box.replaceChildren(
-      ...(text ? [element("p", {}, said)] : []),
+      ...(text ? [element("p", { tabindex: 0 }, said)] : []),
       ...(command ? [element("code", { title: "Equivalent command" }, command)] : []),
       ...buttons,
     );

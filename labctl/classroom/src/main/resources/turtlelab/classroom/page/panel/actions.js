@@ -5,10 +5,12 @@
 /** @import { Playhead } from "../model/playhead.js" */
 /** @import { Turtle } from "../model/turtles.js" */
 /** @import { Choice, Scene } from "../scene.js" */
-import { byId, element, write } from "../../web/text.js";
+import { byId, write } from "../../web/text.js";
 import { changes, set } from "../draw/primitives.js";
 import { turtles } from "../model/turtles.js";
 import { button, deed, Proposal } from "./action-preview.js";
+import { offerClient } from "./client.js";
+import { FaultMenu } from "./fault-menu.js";
 
 /** @type {[label: string, verb: string, fits: (turtle: Turtle) => boolean][]} */
 const ON_A_TURTLE = [
@@ -18,12 +20,18 @@ const ON_A_TURTLE = [
   ["Resume", "resume", ({ condition }) => condition === "paused"],
   ["Isolate", "isolate", () => true],
   ["Add latency", "slow", () => true],
-  ["Make leader", "lead", ({ role, learner }) => !!role && role.role !== "leader" && !learner],
+  ["Time out now", "time_timeout", canCampaign],
+  ["Make leader", "lead", canCampaign],
   ["Remove", "remove", () => true],
 ];
 
+/** @param {Turtle} turtle */
+function canCampaign({ role, learner }) {
+  return !!role && role.role !== "leader" && !learner;
+}
+
 export class Hands {
-  #cutFrom = element("select", { "aria-label": "Partition it from another turtle" });
+  #menu = new FaultMenu((verb, ...words) => this.#propose(verb, ...words));
   #changed = changes();
   #choiceChanged = changes();
   #namesChanged = changes();
@@ -38,17 +46,20 @@ export class Hands {
    */
   constructor(choice, playhead) {
     this.#playhead = playhead;
-    this.#proposal = new Proposal(byId("answer"), { onTrial: (trial) => (choice.trial = trial) });
+    this.#proposal = new Proposal(byId("answer"), {
+      onTrial: (trial) => (choice.trial = trial),
+      quiet: (verb) => verb === "time_timeout",
+    });
     this.#buttons = ON_A_TURTLE.map(([label, verb, fits]) => ({
       fits,
       made: button(label, () => this.#propose(verb, choice.turtle)),
     }));
-    this.#cutFrom.onchange = () => {
-      this.#propose("cut", choice.turtle, this.#cutFrom.value);
-      this.#cutFrom.value = "";
-    };
+    offerClient((verb, ...words) => {
+      playhead.goLive();
+      void this.#proposal.perform(deed(verb, choice.turtle, ...words));
+    });
     const made = this.#buttons.map((each) => each.made);
-    byId("deeds").append(...made.slice(0, 5), this.#cutFrom, ...made.slice(5));
+    byId("deeds").append(...made.slice(0, 6), this.#menu.root, ...made.slice(6));
     byId("add").onclick = () => this.#propose("add");
   }
 
@@ -65,17 +76,8 @@ export class Hands {
       set(made, { "aria-disabled": !chosen || !fits(chosen) });
     }
     const others = (lab?.nodes ?? []).filter((name) => name !== choice.turtle);
-    if (this.#namesChanged(choice.turtle, ...others)) this.#offer(others);
+    if (this.#namesChanged(choice.turtle, ...others)) this.#menu.offer(choice.turtle, others);
     if (this.#choiceChanged(choice.turtle) && choice.trial) this.#proposal.close();
-  }
-
-  /** @param {string[]} others */
-  #offer(others) {
-    this.#cutFrom.disabled = others.length === 0;
-    this.#cutFrom.replaceChildren(
-      element("option", { value: "" }, "Partition from…"),
-      ...others.map((name) => element("option", { value: name }, name)),
-    );
   }
 
   /** @param {Fault[]} faults */

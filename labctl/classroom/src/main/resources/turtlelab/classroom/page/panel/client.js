@@ -1,31 +1,18 @@
 // @ts-check
-// The page's own client: put and get, at the chosen turtle.
+// The page's own client: put, get and delete.
 
-/** @import { Playhead } from "../model/playhead.js" */
-/** @import { Choice, Scene } from "../scene.js" */
-import { byId, write } from "../../web/text.js";
-import { deed, Proposal } from "./action-preview.js";
+import { byId } from "../../web/text.js";
 
-export class Client {
-  /**
-   * @param {Choice} choice
-   * @param {Playhead} playhead
-   */
-  constructor(choice, playhead) {
-    const proposal = new Proposal(byId("heard"));
-    const key = /** @type {HTMLInputElement} */ (byId("key"));
-    const value = /** @type {HTMLInputElement} */ (byId("value"));
-    byId("client").onsubmit = (event) => {
-      event.preventDefault();
-      playhead.goLive();
-      void proposal.perform(deed("put", choice.turtle, key.value, value.value));
-    };
-    byId("get").onclick = () =>
-      key.reportValidity() && proposal.perform(deed("get", choice.turtle, key.value));
-  }
-
-  /** @param {Scene} scene */
-  draw({ choice }) {
-    write(byId("asked"), choice.turtle);
-  }
+/** @param {(verb: string, ...words: string[]) => void} send to the chosen turtle */
+export function offerClient(send) {
+  const [key, value, serializable] = ["key", "value", "serializable"].map(
+    (id) => /** @type {HTMLInputElement} */ (byId(id)),
+  );
+  byId("client").onsubmit = (event) => {
+    event.preventDefault();
+    send("put", key.value, value.value);
+  };
+  byId("get").onclick = () =>
+    key.reportValidity() && send(serializable.checked ? "get_serializable" : "get", key.value);
+  byId("delete").onclick = () => key.reportValidity() && send("delete", key.value);
 }

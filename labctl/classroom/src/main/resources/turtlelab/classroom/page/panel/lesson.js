@@ -4,12 +4,12 @@
 /** @import { Lesson } from "../model/events.js" */
 /** @import { Playhead } from "../model/playhead.js" */
 /** @import { Scene } from "../scene.js" */
-import { blocks, inline } from "./prose.js";
 import { byId, element, write } from "../../web/text.js";
 import { changes } from "../draw/primitives.js";
 import { button, deed, Proposal } from "./action-preview.js";
-
-const FIRST_LESSON = "first-cluster";
+import { StepCommands } from "./commands.js";
+import { blocks, inline } from "./prose.js";
+import { StepQuestion } from "./question.js";
 
 export class LessonPanel {
   #proposal = new Proposal(byId("lesson-answer"), { quiet: (verb) => verb !== "lesson_solve" });
@@ -17,13 +17,13 @@ export class LessonPanel {
   #stepChanged = changes();
   #questionChanged = changes();
   #hintsChanged = changes();
+  #textChanged = changes();
+  #question = new StepQuestion((text) => this.#proposal.perform(deed("lesson_answer", text)));
+  #commands;
 
   /** @param {Playhead} playhead */
   constructor(playhead) {
-    byId("lesson-start").onclick = () => {
-      playhead.goLive();
-      void this.#proposal.perform(deed("lesson_start", FIRST_LESSON));
-    };
+    this.#commands = new StepCommands(() => playhead.goLive());
     for (const verb of ["check", "hint", "next"]) {
       byId(`lesson-${verb}`).onclick = () => this.#proposal.perform(deed(`lesson_${verb}`));
     }
@@ -34,13 +34,23 @@ export class LessonPanel {
 
   /** @param {Scene} scene */
   draw({ journal }) {
-    const { lesson } = journal.latest;
-    if (!this.#changed(lesson)) return;
-    document.body.classList.toggle("learning", Boolean(lesson?.name));
-    byId("notice").hidden = !lesson?.notice;
-    byId("notice-text").replaceChildren(...blocks(lesson, lesson?.notice ?? ""));
+    const { lesson, incident, lab } = journal.latest;
+    if (!this.#changed(lesson, incident, lab)) return;
+    const { began = 0, commands = [], usesIncident } = lesson?.controls ?? {};
+    const isReplaced = incident && incident.began > began && !usesIncident;
+    const isShown = Boolean(lesson?.name) && !isReplaced;
+    document.body.classList.toggle("learning", isShown || incident !== undefined);
+    for (const id of ["reading", "verdict", "lesson-answer"]) byId(id).hidden = !isShown;
     if (!lesson?.name) return;
-    if (this.#stepChanged(lesson.name, lesson.step, lesson.text)) drawStep(lesson);
+    if (this.#stepChanged(began, lesson.step)) {
+      this.#commands.clear();
+      byId("reading").scrollTop = 0;
+    }
+    if (this.#textChanged(began, lesson.step, lesson.text, ...commands)) {
+      drawStep(lesson);
+      this.#commands.attach(byId("reading"), commands);
+    }
+    this.#question.draw(lesson, lab?.nodes ?? []);
     if (this.#questionChanged(JSON.stringify(lesson.prediction))) this.#ask(lesson);
     if (this.#hintsChanged(lesson.why, ...(lesson.hints ?? []))) drawHints(lesson);
     drawVerdict(lesson);
@@ -52,6 +62,7 @@ export class LessonPanel {
     const box = byId("prediction");
     const hadFocus = box.contains(document.activeElement);
     box.hidden = !prediction;
+    byId("explanation").hidden = prediction?.right === undefined;
     if (!prediction) return;
     const { ask, answers, chosen, right, because } = prediction;
     const offered = answers.map((answer, i) => {
@@ -65,9 +76,11 @@ export class LessonPanel {
     });
     box.replaceChildren(element("p", { id: "question" }, ...inline(lesson, ask)), ...offered);
     if (right !== undefined) {
-      const verdict = chosen === right ? "Correct." : `Answer: ${answers[right - 1]}.`;
-      const lead = element("strong", {}, ...inline(lesson, verdict));
-      box.append(element("p", {}, lead, " ", ...inline(lesson, because ?? "")));
+      const correct = inline(lesson, answers[right - 1]);
+      const verdict = chosen === right ? ["Correct."] : ["Answer: ", ...correct, "."];
+      const lead = element("strong", {}, ...verdict);
+      byId("explanation").replaceChildren(lead, " ", ...inline(lesson, because));
+      byId("explanation").scrollIntoView({ block: "nearest" });
     }
     if (hadFocus) offered[(chosen ?? 1) - 1]?.focus();
   }
@@ -80,11 +93,12 @@ function drawStep(lesson) {
   write(byId("step"), `Step ${step} of ${steps}`);
   byId("goal").replaceChildren(...blocks(lesson, goal));
   byId("goal").hidden = step > 1;
-  byId("task").replaceChildren(...blocks(lesson, text));
+  const all = blocks(lesson, text);
+  byId("intro").replaceChildren(...all.slice(0, 1));
+  byId("task").replaceChildren(...all.slice(1));
   byId("steps").replaceChildren(
     ...Array.from({ length: steps }, (_, i) => element("i", { class: i < step ? "reached" : "" })),
   );
-  byId("reading").scrollTop = 0;
 }
 
 /** @param {Lesson} lesson */

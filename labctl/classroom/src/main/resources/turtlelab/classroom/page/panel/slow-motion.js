@@ -5,7 +5,7 @@
 /** @import { Playhead } from "../model/playhead.js" */
 /** @import { Choice, Scene } from "../scene.js" */
 import { byId, element, write } from "../../web/text.js";
-import { tell } from "../draw/messages.js";
+import { tell, tellFields } from "../draw/messages.js";
 import { changes, set } from "../draw/primitives.js";
 import { button, deed, Proposal } from "./action-preview.js";
 
@@ -68,6 +68,8 @@ export class SlowMotion {
     const none = element("option", { value: "" }, "no message in flight");
     this.#held.replaceChildren(...(held.length > 0 ? options : [none]));
     this.#held.value = String(picked ?? "");
+    const message = held.find(({ number }) => number === picked);
+    write(byId("held-text"), message ? tellFields(message) : "");
     write(byId("held-count"), `${held.length} held`);
     for (const id of ["let-go", "lose"]) set(byId(id), { "aria-disabled": held.length === 0 });
   }

@@ -1,0 +1,108 @@
+package turtlelab.features.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.features.browser.BrowserFixture.browserFixture;
+
+import io.cucumber.java.en.Then;
+import io.cucumber.java.en.When;
+import java.io.IOException;
+
+/** Steps for the lesson list, the lesson panel and the incident panel. */
+public final class LessonSteps {
+    private static final String ANSWER = "#lesson-answer";
+
+    @When("she picks {string} from the list")
+    public void picks(String name) {
+        page().press("Lessons");
+        page().click("#tracks button[title='" + name + "']", 0);
+    }
+
+    @When("she agrees to replace the lab, warned that it {string}")
+    public void replaces(String warning) {
+        page().awaitText("#course-answer[data-kind=unsafe]", warning);
+        assertThat(page().text("#course-answer")).doesNotContain("--replace");
+        page().press("Replace the lab");
+    }
+
+    @Then("it starts")
+    public void starts() {
+        assertSucceeds("#course-answer");
+    }
+
+    /** Uses neither the keyboard nor Solve, and skips no step. */
+    @Then("she completes {string} by clicks alone")
+    public void completes(String name) throws IOException {
+        picks(name);
+        starts();
+        theLessonSays("Step 1 of");
+        int steps = page().count("#steps i");
+        for (int step = 1; step <= steps; step++) {
+            theLessonSays("Step " + step + " of");
+            completeStep();
+            Screenshots.save(name + "-" + step, page());
+            if (step < steps) {
+                page().press("Next");
+                assertSucceeds(ANSWER);
+            }
+        }
+        theLessonSays("The lesson is done.");
+    }
+
+    private void completeStep() {
+        if (page().count("#prediction:not([hidden])") > 0) {
+            predicts();
+        }
+        for (int i = 0; i < page().count(".command"); i++) {
+            page().click(".command > button", i);
+            page().await(
+                            "the command has run",
+                            () -> page().count(".output[data-kind=waiting]") == 0);
+        }
+        for (int i = 0; i < page().count("#choices button"); i++) {
+            page().click("#choices button", i);
+            if (page().isDone(ANSWER)) {
+                break;
+            }
+        }
+        page().awaitText("#unmet.met", "is done.");
+    }
+
+    @Then("the lesson says {string}")
+    public void theLessonSays(String text) {
+        page().awaitText("#lesson", text);
+    }
+
+    @Then("the incident panel says {string}")
+    public void theIncidentSays(String text) {
+        page().awaitText("#incident:not([hidden])", text);
+    }
+
+    @When("she resets the lesson, warned that {string}")
+    public void resets(String warning) {
+        page().press("Reset");
+        page().awaitText(ANSWER + "[data-kind=unsafe]", warning);
+        page().press("Do it");
+        assertSucceeds(ANSWER);
+    }
+
+    @When("she predicts the first answer")
+    public void predicts() {
+        page().click("#prediction button", 0);
+        page().await("it is noted", () -> page().count("#prediction [aria-pressed=true]") == 1);
+    }
+
+    @When("she has the step solved")
+    public void solves() {
+        page().press("Solve");
+        page().press("Do it");
+        assertSucceeds(ANSWER);
+    }
+
+    private static void assertSucceeds(String place) {
+        assertThat(page().isDone(place)).as(() -> page().text(place)).isTrue();
+    }
+
+    private static ViewPage page() {
+        return browserFixture().page();
+    }
+}

@@ -1,0 +1,53 @@
+// @ts-check
+// A Run button and an output box for each of a step's commands. Only the command's number is sent.
+
+import { element } from "../../web/text.js";
+import { button, deed, Proposal } from "./action-preview.js";
+
+const TABLE = /\S {2,}\S/;
+
+export class StepCommands {
+  /**
+   * By position in the text. Outputs survive a redraw, which a new leader's name can cause.
+   * @type {{box: HTMLElement, proposal: Proposal}[]}
+   */
+  #outputs = [];
+  #onRun;
+
+  /** @param {() => void} onRun */
+  constructor(onRun) {
+    this.#onRun = onRun;
+  }
+
+  clear() {
+    for (const { proposal } of this.#outputs) proposal.close();
+  }
+
+  /**
+   * @param {HTMLElement} text with its commands marked by the server
+   * @param {string[]} runnable
+   */
+  attach(text, runnable) {
+    text.querySelectorAll("[data-command]").forEach((line, position) => {
+      const command = line.getAttribute("data-command") ?? "";
+      const number = runnable.indexOf(command) + 1;
+      if (number === 0) return;
+      const { box, proposal } = (this.#outputs[position] ??= output());
+      const run = async () => {
+        if (proposal.isWaiting) return;
+        this.#onRun();
+        await proposal.perform(deed("lesson_run", number));
+        box.classList.toggle("table", TABLE.test(box.textContent ?? ""));
+        box.scrollIntoView({ block: "nearest" });
+      };
+      const start = button("Run", run, { "aria-label": `Run ${command}` });
+      line.classList.add("command");
+      line.replaceChildren(element("code", {}, command), start, box);
+    });
+  }
+}
+
+function output() {
+  const box = element("div", { class: "answer output", "aria-live": "polite" });
+  return { box, proposal: new Proposal(box) };
+}

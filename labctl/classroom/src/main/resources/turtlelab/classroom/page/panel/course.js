@@ -1,0 +1,77 @@
+// @ts-check
+// The list of lessons and incidents, and the teacher's notice, which may offer one of them.
+
+/** @import { Course, CourseItem, Lesson } from "../model/events.js" */
+/** @import { Playhead } from "../model/playhead.js" */
+/** @import { Scene } from "../scene.js" */
+import { byId, element } from "../../web/text.js";
+import { changes } from "../draw/primitives.js";
+import { button, deed, Proposal } from "./action-preview.js";
+import { blocks } from "./prose.js";
+
+const FIRST_LESSON = "first-cluster";
+/** The command in the message of a RoomOffer. */
+const OFFER = /^labctl (lesson|incident) start ([\w-]+)$/;
+
+export class CoursePanel {
+  #dialog = /** @type {HTMLDialogElement} */ (byId("course"));
+  #engine = /** @type {HTMLSelectElement} */ (byId("engine"));
+  #proposal = new Proposal(byId("course-answer"), {
+    quiet: () => true,
+    onDone: () => this.#dialog.close(),
+  });
+  #courseChanged = changes();
+  #noticeChanged = changes();
+  #playhead;
+
+  /** @param {Playhead} playhead */
+  constructor(playhead) {
+    this.#playhead = playhead;
+    byId("course-open").onclick = () => this.#dialog.showModal();
+    byId("course-close").onclick = () => this.#dialog.close();
+    byId("lesson-start").onclick = () => this.#start("lesson", FIRST_LESSON);
+  }
+
+  /** @param {Scene} scene */
+  draw({ journal }) {
+    const { course, lesson } = journal.latest;
+    if (course && this.#courseChanged(course)) this.#drawCourse(course);
+    if (this.#noticeChanged(lesson?.notice)) this.#drawNotice(lesson);
+  }
+
+  /**
+   * @param {string} kind
+   * @param {string} name
+   */
+  #start(kind, name) {
+    this.#playhead.goLive();
+    if (!this.#dialog.open) this.#dialog.showModal();
+    const verb = this.#engine.value === "etcd" ? `${kind}_start_etcd` : `${kind}_start`;
+    if (!this.#proposal.isWaiting) void this.#proposal.perform(deed(verb, name));
+  }
+
+  /** @param {Course} course */
+  #drawCourse({ lessons, incidents, finished }) {
+    const line = (/** @type {CourseItem} */ item) => {
+      const kind = lessons.includes(item) ? "lesson" : "incident";
+      const done = kind === "lesson" && finished.includes(item.name);
+      const start = button(item.title, () => this.#start(kind, item.name), { title: item.name });
+      const note = element("span", { class: "soft" }, done ? "✓ done" : `${item.minutes} min`);
+      return element("li", {}, start, note);
+    };
+    const tracks = [...Map.groupBy([...lessons, ...incidents], ({ track }) => track || "Other")];
+    byId("tracks").replaceChildren(...tracks.map(([track, items]) =>
+      element("div", {}, element("h3", {}, track), element("ul", {}, ...items.map(line)))));
+  }
+
+  /** @param {Lesson | undefined} lesson */
+  #drawNotice(lesson) {
+    byId("notice").hidden = !lesson?.notice;
+    byId("notice-text").replaceChildren(...blocks(lesson, lesson?.notice));
+    for (const code of byId("notice-text").querySelectorAll("code")) {
+      const [, kind, name] = OFFER.exec(code.textContent ?? "") ?? [];
+      const title = "Replaces the lab of your present lesson";
+      if (kind) code.after(" ", button("Accept", () => this.#start(kind, name), { title }));
+    }
+  }
+}
