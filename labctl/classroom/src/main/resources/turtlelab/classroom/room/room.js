@@ -3,7 +3,8 @@
 
 import { change, Refusal } from "../web/server.js";
 import { byId, element, write } from "../web/text.js";
-import { actions } from "./teacher-actions.js";
+import { actions, listOffers } from "./teacher-actions.js";
+import { showPredictions } from "./predictions.js";
 import { Table } from "./table.js";
 import { byLesson, summary } from "./seat-format.js";
 
@@ -12,8 +13,11 @@ const TIMEOUT_MILLIS = 10_000;
 const table = new Table(/** @type {HTMLTableElement} */ (byId("table")), actions);
 let heard = new Date();
 
-/** @param {{address: string, code: string, seats: import("./seat-format.js").Seat[]}} room */
-function show({ address, code, seats }) {
+/**
+ * @param {{address: string, code: string, seats: import("./seat-format.js").Seat[],
+ *   predictions: import("./predictions.js").Tally[], offers: {kind: string, name: string}[]}} room
+ */
+function show({ address, code, seats, predictions, offers }) {
   write(byId("address"), address);
   write(byId("code"), code);
   write(byId("summary"), summary(seats));
@@ -25,6 +29,8 @@ function show({ address, code, seats }) {
     byId("lessons").replaceChildren(...lessons.map((line) => element("li", {}, line)));
   }
   table.show(seats);
+  showPredictions(predictions);
+  listOffers(offers);
 }
 
 /** @param {string} sentence empty when all is well */

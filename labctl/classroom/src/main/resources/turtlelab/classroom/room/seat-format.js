@@ -16,6 +16,8 @@
  * @property {boolean} hand
  * @property {number} handSeconds
  * @property {string} question
+ * @property {{labSeat: number, failingCheck: string,
+ *   incidents: {name: string, state: string, points: number, minutes: number}[]}} details
  */
 
 /** @param {number} seconds */

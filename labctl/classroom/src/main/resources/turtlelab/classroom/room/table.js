@@ -9,7 +9,7 @@ import { length, who } from "./seat-format.js";
 
 const LABELS = { say: "Message", reset: "Reset", dismiss: "Dismiss", lower: "Lower hand" };
 
-/** A line for the seat, and one below it while its hand is up. */
+/** A line for the seat, and one each for its failing check and its raised hand. */
 class Row {
   name = element("td", { class: "free" });
   hand = element("span", { class: "hand" });
@@ -18,6 +18,9 @@ class Row {
   remark = element("small");
   lesson = element("td", { class: "lesson" });
   step = element("td");
+  incident = element("td", { class: "free" });
+  check = element("td", { colspan: 9, class: "free soft" });
+  failing = element("tr", {}, element("td"), this.check);
   numbers = [0, 1, 2].map(() => element("td", { class: "number" }));
 
   /**
@@ -35,7 +38,7 @@ class Row {
       "tr",
       {},
       element("td"),
-      element("td", { colspan: 7, class: "free" }, this.hand, " ", this.question),
+      element("td", { colspan: 8, class: "free" }, this.hand, " ", this.question),
       element("td", { class: "actions" }, ...this.buttons.slice(-1)),
     );
     const line = element(
@@ -47,9 +50,10 @@ class Row {
       this.lesson,
       this.step,
       ...this.numbers,
+      this.incident,
       element("td", { class: "actions" }, ...this.buttons.slice(0, -1)),
     );
-    this.node = element("tbody", {}, line, this.asking);
+    this.node = element("tbody", {}, line, this.failing, this.asking);
   }
 
   /** @param {Seat} seat */
@@ -57,7 +61,14 @@ class Row {
     this.seat = seat;
     this.node.dataset.state = seat.state;
     this.node.classList.toggle("raised", seat.hand);
-    write(this.name, seat.name || "no name");
+    const { labSeat, failingCheck, incidents } = seat.details;
+    const lab = labSeat && labSeat !== seat.seat ? ` (LAB_SEAT=${labSeat})` : "";
+    write(this.name, (seat.name || "no name") + lab);
+    this.failing.hidden = !failingCheck;
+    write(this.check, `Not yet: ${failingCheck}`);
+    const [it] = incidents;
+    const score = it ? `${it.name}: ${it.state}, ${it.points} points, ${it.minutes} min` : "";
+    write(this.incident, score);
     this.name.classList.toggle("soft", !seat.name);
     this.asking.hidden = !seat.hand;
     write(this.hand, `Hand up for ${length(seat.handSeconds)}`);
@@ -77,7 +88,7 @@ class Row {
   offer(seat) {
     for (const button of this.buttons) {
       button.hidden = seat.state === "left";
-      button.disabled = button.value === "reset" && ["idle", "away"].includes(seat.state);
+      button.disabled = button.value === "reset" && (!seat.lesson || seat.state === "away");
       button.setAttribute("aria-label", `${button.textContent}: ${who(seat)}`);
     }
   }

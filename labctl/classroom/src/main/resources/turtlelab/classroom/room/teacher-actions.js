@@ -9,6 +9,7 @@ import { count, who } from "./seat-format.js";
 
 const EVERYBODY = 0;
 const text = /** @type {HTMLInputElement} */ (byId("text"));
+const offers = /** @type {HTMLSelectElement} */ (byId("offers"));
 const dialog = /** @type {HTMLDialogElement} */ (byId("sure"));
 
 /** @type {Seat | undefined} */
@@ -58,6 +59,12 @@ function say() {
   });
 }
 
+/** @param {{kind: string, name: string}[]} all the same for as long as the room is open */
+export function listOffers(all) {
+  if (offers.length > 0) return;
+  offers.append(...all.map(({ kind, name }) => element("option", {}, `${kind} ${name}`)));
+}
+
 function save() {
   give("export", {}, ({ csv }) => {
     // Without a BOM some spreadsheets do not take the file for UTF-8.
@@ -87,6 +94,11 @@ export const actions = {
 byId("saying").onsubmit = (event) => {
   event.preventDefault();
   say();
+};
+byId("offering").onsubmit = (event) => {
+  event.preventDefault();
+  const [kind, name] = offers.value.split(" ");
+  give("offer", { kind, name }, ({ seats }) => `Offered ${name} to ${count(seats, "seat")}.`);
 };
 byId("to-all").onclick = () => address();
 byId("export").onclick = save;

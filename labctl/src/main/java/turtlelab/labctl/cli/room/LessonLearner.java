@@ -1,17 +1,23 @@
 package turtlelab.labctl.cli.room;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.room.learner.RoomLearner;
+import turtlelab.classroom.room.message.SeatDetails;
 import turtlelab.classroom.room.message.SeatMessage;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.LabctlVersion;
+import turtlelab.labctl.incident.IncidentSource;
+import turtlelab.labctl.lab.Seat;
 import turtlelab.labctl.lesson.ProgressStore;
 
-/** An adapter that exposes this lab's lesson progress to a room. */
+/** An adapter that exposes this lab's lesson and incident to a room. */
 final class LessonLearner implements RoomLearner {
     private static final int MAX_NOTICES = 3;
 
@@ -26,9 +32,32 @@ final class LessonLearner implements RoomLearner {
     @Override
     public SeatMessage.At progress() {
         var version = LabctlVersion.get();
-        return store.progress()
-                .map(it -> progress(it, version))
-                .orElse(SeatMessage.At.nothing(version));
+        var progress = store.progress();
+        return progress.map(it -> progress(it, version))
+                .orElse(SeatMessage.At.nothing(version))
+                .with(details(progress));
+    }
+
+    /** The lab's {@code LAB_SEAT}; 0 for none. */
+    int labSeat() {
+        return options.folder().seat().map(Seat::number).orElse(0);
+    }
+
+    private SeatDetails details(Optional<LessonProgress> progress) {
+        return new SeatDetails(
+                labSeat(),
+                progress.filter(it -> !it.met()).flatMap(_ -> store.failingCheck()).orElse(""),
+                progress.map(it -> it.here().chosen()).orElse(0),
+                store.finished(),
+                new IncidentSource(options.folder())
+                        .current().map(LessonLearner::result).stream().toList());
+    }
+
+    private static SeatDetails.IncidentResult result(LabEvent.Incident it) {
+        long ended = it.ended().orElse(Instant.now().toEpochMilli());
+        int minutes = (int) Duration.ofMillis(ended - it.began()).toMinutes();
+        return new SeatDetails.IncidentResult(
+                it.began(), it.name(), it.state(), it.points(), minutes);
     }
 
     private static SeatMessage.At progress(LessonProgress it, String version) {

@@ -1,7 +1,9 @@
 package turtlelab.labctl.cli.room;
 
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.format.InvalidLessonException;
 import turtlelab.classroom.room.roster.LessonOutline;
 import turtlelab.drivers.exec.LabException;
@@ -12,19 +14,30 @@ import turtlelab.labctl.lesson.BuiltInLessons;
 final class LessonPlans {
     private LessonPlans() {}
 
-    /** The duration and step count of each lesson, by name. */
+    /** The outline of each lesson by name, in course order. */
     static Map<String, LessonOutline> plans(CliSession session) {
-        var plans = new HashMap<String, LessonOutline>();
+        var plans = new LinkedHashMap<String, LessonOutline>();
         try {
             for (var rawLesson : BuiltInLessons.of(session.context().programLocator()).sources()) {
                 var lesson = rawLesson.parse();
-                plans.put(
-                        lesson.name(), new LessonOutline(lesson.minutes(), lesson.steps().size()));
+                plans.put(lesson.name(), outline(lesson));
             }
         } catch (InvalidLessonException e) {
             throw new LabException(
                     LabException.Kind.CONFIGURATION, String.valueOf(e.getMessage()), e);
         }
         return plans;
+    }
+
+    private static LessonOutline outline(Lesson lesson) {
+        var questions = new HashMap<Integer, LessonOutline.Question>();
+        for (int i = 1; i <= lesson.steps().size(); i++) {
+            int step = i;
+            lesson.step(step)
+                    .predict()
+                    .map(it -> new LessonOutline.Question(it.ask(), it.answers(), it.right()))
+                    .ifPresent(it -> questions.put(step, it));
+        }
+        return new LessonOutline(lesson.minutes(), lesson.steps().size(), questions);
     }
 }

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import turtlelab.classroom.room.learner.RoomMembership;
 import turtlelab.classroom.room.learner.SeatFolder;
+import turtlelab.classroom.room.roster.RoomOffer;
 import turtlelab.classroom.room.teacher.RoomFolder;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
@@ -20,8 +21,10 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.local.DetachedProcess;
 import turtlelab.labctl.cli.support.ErrorPrinter;
 import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.incident.IncidentSource;
 import turtlelab.labctl.lab.ChildJvm;
 import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lesson.ProgressStore;
 
 /**
  * The background process that keeps a learner's seat up to date. Its files are in {@code
@@ -30,7 +33,7 @@ import turtlelab.labctl.lab.LabFolder;
 public final class RoomAgent {
     private static final String MAIN = "turtlelab.labctl.cli.Labctl";
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
-    private static final Set<String> HOOKED_COMMANDS = Set.of("up", "down", "lesson");
+    private static final Set<String> HOOKED_COMMANDS = Set.of("up", "down", "lesson", "incident");
 
     private final LabFolder lab;
     private final Path path;
@@ -68,7 +71,21 @@ public final class RoomAgent {
             return Optional.empty();
         }
         ensureRunning();
+        if (command.equals("incident")) {
+            dropAcceptedOffer();
+        }
         return seat().membership().filter(_ -> command.equals("lesson")).map(this::reminder);
+    }
+
+    /** A lesson drops the teacher's notice itself when it starts. */
+    private void dropAcceptedOffer() {
+        var store = new ProgressStore(lab);
+        new IncidentSource(lab)
+                .current()
+                .filter(it -> it.ended().isEmpty())
+                .map(it -> RoomOffer.ofIncident(it.name()).message())
+                .filter(store.notice().orElse("")::endsWith)
+                .ifPresent(_ -> store.dropNotice());
     }
 
     private String reminder(RoomMembership membership) {

@@ -25,6 +25,7 @@ import turtlelab.labctl.lesson.ProgressStore;
             RoomServeCommand.class,
             RoomShowCommand.class,
             RoomSayCommand.class,
+            RoomOfferCommand.class,
             RoomResetCommand.class,
             RoomDismissCommand.class,
             RoomAttendCommand.class,
@@ -71,7 +72,7 @@ public final class RoomCommand extends BaseRoomCommand {
                     facts.put("name", it.name());
                     facts.put("teacherMayReset", it.mayReset());
                     facts.put("ends", it.ends().toString());
-                    facts.put("shares", new LessonLearner(options).progress());
+                    facts.put("shares", it.shared(new LessonLearner(options).progress()));
                 });
         silentSince.ifPresent(it -> facts.put("silentSince", it.toString()));
         new ProgressStore(options.folder()).notice().ifPresent(it -> facts.put("notice", it));

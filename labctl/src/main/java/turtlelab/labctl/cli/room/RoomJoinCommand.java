@@ -16,7 +16,7 @@ import turtlelab.drivers.exec.LabException;
 /** {@code labctl room join}. */
 @Command(
         name = "join",
-        header = "Take a seat in a teacher's room, and share your lesson and step.",
+        header = "Take a seat in a teacher's room, and share your progress.",
         description =
                 "Runs in the background until `labctl room leave`, for 12 hours at most. It opens"
                         + " no port, and your lab does not depend on the room. Join again to change"
@@ -51,7 +51,7 @@ final class RoomJoinCommand extends BaseRoomCommand {
     @Override
     void run() throws InterruptedException {
         var room = RoomAddress.parse(address);
-        var join = new SeatMessage.Join(code, name);
+        var join = new SeatMessage.Join(code, name, new LessonLearner(options).labSeat());
         try {
             if (show) {
                 show(room, join);
@@ -80,7 +80,8 @@ final class RoomJoinCommand extends BaseRoomCommand {
             var _ = before.get().leave(new SeatMessage.Leave(""), time());
         }
         long now = Instant.now().toEpochMilli();
-        var membership = new RoomMembership(room.toString(), ticket, join.name(), mayReset, now);
+        var membership =
+                new RoomMembership(room.toString(), ticket, join.name(), mayReset, now, true);
         agent.stop();
         agent.seat().save(membership);
         agent.ensureRunning();

@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import turtlelab.classroom.room.roster.PredictionTally;
 import turtlelab.classroom.room.roster.RoomRoster;
 import turtlelab.classroom.room.roster.RosterCsv;
 import turtlelab.classroom.room.roster.RosterRow;
@@ -36,30 +36,50 @@ final class RoomShowCommand extends BaseRoomCommand {
             throw OptionValues.invalid("choose one: --csv or --json");
         }
         var open = room().show();
-        var rows = open.map(TeacherCommand.Shown::seats).orElseGet(this::stored);
+        var shown = open.orElseGet(this::stored);
+        var rows = shown.seats();
         if (csv) {
             var bytes = RosterCsv.of(rows).getBytes(UTF_8);
             options.session().streams().out().writeBytes(bytes);
         } else if (json) {
-            print(Json.write(open.orElse(new TeacherCommand.Shown("", "", rows))));
+            print(Json.write(shown));
         } else {
             open.ifPresent(it -> print(invitation(it.address(), it.code())));
             table(rows).forEach(this::print);
             rows.stream().flatMap(RoomShowCommand::remarks).forEach(this::print);
+            shown.predictions().forEach(this::printTally);
         }
     }
 
-    private List<RosterRow> stored() {
+    private void printTally(PredictionTally tally) {
+        print("");
+        print(
+                "Predictions in %s, step %d: %s"
+                        .formatted(tally.lesson(), tally.step(), tally.ask()));
+        for (var answer : tally.answers()) {
+            print(
+                    "%4d  %s%s"
+                            .formatted(
+                                    answer.seats(),
+                                    answer.text(),
+                                    answer.right() ? " (correct)" : ""));
+        }
+    }
+
+    private TeacherCommand.Shown stored() {
         var roster =
                 new RoomRoster(
-                        room().store(), Map.of(), InstantSource.system(), new SecureRandom());
+                        room().store(),
+                        LessonPlans.plans(options.session()),
+                        InstantSource.system(),
+                        new SecureRandom());
         var rows = roster.rows();
         if (rows.isEmpty()) {
             agent().removeIfEmpty();
             throw closed();
         }
         printErr("The room is closed. This is what it has stored.");
-        return rows;
+        return new TeacherCommand.Shown("", "", rows, roster.predictions(), List.of());
     }
 
     private List<String> table(List<RosterRow> rows) {
@@ -91,7 +111,18 @@ final class RoomShowCommand extends BaseRoomCommand {
     private static Stream<String> remarks(RosterRow row) {
         var hand = "hand up for " + RosterRow.formatSeconds(row.handSeconds());
         var asks = row.question().isEmpty() ? hand : hand + ": " + row.question();
-        return Stream.of(row.hand() ? asks : "", row.remark())
+        var details = row.details();
+        boolean hasOtherNumber = details.labSeat() != 0 && details.labSeat() != row.seat();
+        var remarks =
+                Stream.of(
+                        row.hand() ? asks : "",
+                        row.remark(),
+                        hasOtherNumber ? "LAB_SEAT=" + details.labSeat() : "",
+                        details.failingCheck().isEmpty()
+                                ? ""
+                                : "not yet: " + details.failingCheck());
+        var incidents = details.incidents().stream().map(it -> "incident " + it.describe());
+        return Stream.concat(remarks, incidents)
                 .filter(it -> !it.isEmpty())
                 .map(it -> "seat " + row.seat() + ": " + it);
     }

@@ -10,6 +10,16 @@ import turtlelab.classroom.room.message.RoomText;
 
 /** The messages that tell a learner what is shared with a room. */
 final class SharingNotices {
+    private static final String DETAILS =
+            """
+            finished lessons, predictions, incidents and scores, LAB_SEAT, labctl's version,
+            and the failing check, which may quote a key, value or address of the lesson's lab.
+            Never: the commands that you type.\
+            """;
+    private static final String NO_DETAILS =
+            "and labctl's version. Never: keys, values, commands, addresses, host names,"
+                    + " predictions.";
+
     private SharingNotices() {}
 
     static List<String> of(RoomMembership it) {
@@ -19,8 +29,7 @@ final class SharingNotices {
                         .formatted(it.ticket().seat(), it.address(), name),
                 "You share: lesson and step, whether and when a step was met, how many checks and"
                         + " hints you used,",
-                "and labctl's version. Never: keys, values, commands, addresses, host names,"
-                        + " predictions.",
+                it.sharesDetails() ? DETAILS : NO_DETAILS,
                 it.mayReset()
                         ? "The teacher may reset your lesson without asking."
                         : "The teacher can ask you to reset your lesson; you decide.",
@@ -29,7 +38,8 @@ final class SharingNotices {
     }
 
     static String reminder(RoomMembership it) {
-        return "In the room at %s you share: lesson and step.".formatted(it.address());
+        return "In the room at %s you share your progress: see `labctl room`."
+                .formatted(it.address());
     }
 
     static String unreachable(Instant since) {

@@ -73,14 +73,16 @@ class RoomCommandTest {
     @Test
     void aSeatJoinsAsksIsAnsweredAndLeavesNothingBehind() throws InterruptedException {
         assertThat(labctl("room join ROOM --code CODE --name Ada --seat 7").out())
-                .contains("seat 1", "as Ada", "You share: lesson and step");
+                .contains("seat 7", "as Ada", "You share: lesson and step");
         assertThat(labctl("room").out()).contains("You are in no room");
         assertThat(labctl("room help Who leads? --seat 7").exitCode()).isZero();
         assertThat(labctl("room show").out()).contains("idle, hand", ": Who leads?");
 
-        assertThat(labctl("room say --to 1 Nobody yet.").out()).contains("Sent to seat 1.");
+        assertThat(labctl("room say --to 7 Nobody yet.").out()).contains("Sent to seat 7.");
         await(() -> new ProgressStore(seat()).notice().isPresent());
         assertThat(labctl("room --seat 7").out()).contains("Nobody yet.");
+        assertThat(labctl("room offer incident molasses").out()).contains("to 1 seat.");
+        await(() -> labctl("room --seat 7").out().contains("`labctl incident start molasses`"));
 
         var session = Labctl.session(Map.of("LAB_ROSTER", home.toString()), home);
         assertThat(new Labctl(session).call(session, List.of("down", "--seat=7"))).isZero();
@@ -95,7 +97,7 @@ class RoomCommandTest {
                 .extracting(RosterRow::remark)
                 .containsExactly("has left: Bye.");
         server.close();
-        assertThat(labctl("room show --csv").out()).endsWith("\r\n1,Ada,,0,0,0,0\r\n");
+        assertThat(labctl("room show --csv").out()).contains("\r\n7,Ada,,0,0,0,0,left,");
     }
 
     @Test
@@ -112,6 +114,7 @@ class RoomCommandTest {
         refused("room join 192.0.2.1 --code A --show", 2, "not a local network address");
         refused("room serve --listen 0.0.0.0", 1, "name one address");
         refused("room serve --forget --port 0", 2, "a room is open here already");
+        refused("room offer lesson molasses", 1, "no such lesson or incident");
         refused("room help", 1, "you are in no room");
         refused("room reset 4", 1, "nobody has seat 4");
         refused("room dismiss 0", 1, "use 1 or more");

@@ -3,8 +3,10 @@ package turtlelab.classroom.room.learner;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import turtlelab.classroom.room.message.EmptyIfAbsent;
 import turtlelab.classroom.room.message.RoomAddress;
 import turtlelab.classroom.room.message.RoomTransport;
+import turtlelab.classroom.room.message.SeatDetails;
 import turtlelab.classroom.room.message.SeatMessage;
 import turtlelab.classroom.room.message.SeatTicket;
 import turtlelab.classroom.web.WebException;
@@ -16,12 +18,23 @@ import turtlelab.common.base.Clock;
  * @param name empty for none
  * @param mayReset whether the teacher's reset runs without asking
  * @param joined wall-clock milliseconds
+ * @param sharesDetails false for a seat from a version that promised to share less
  */
 public record RoomMembership(
-        String address, SeatTicket ticket, String name, boolean mayReset, long joined) {
+        String address,
+        SeatTicket ticket,
+        String name,
+        boolean mayReset,
+        long joined,
+        @EmptyIfAbsent boolean sharesDetails) {
 
     /** One day of a class: tomorrow the same address may be a stranger's. */
     public static final Duration LIFETIME = Duration.ofHours(12);
+
+    /** The part of a report that the learner has agreed to share. */
+    public SeatMessage.At shared(SeatMessage.At at) {
+        return sharesDetails ? at : at.with(new SeatDetails());
+    }
 
     /** When sharing ends by itself. */
     public Instant ends() {

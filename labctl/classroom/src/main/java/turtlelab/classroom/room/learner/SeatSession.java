@@ -52,7 +52,7 @@ public final class SeatSession {
                         "your seat has ended (after %d hours)"
                                 .formatted(RoomMembership.LIFETIME.toHours()));
             }
-            reporter.report(learner.progress());
+            reporter.report(membership.shared(learner.progress()));
             if (reporter.isConnected()) {
                 folder.markReachable();
             } else {

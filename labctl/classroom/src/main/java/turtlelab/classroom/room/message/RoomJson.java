@@ -10,12 +10,14 @@ import java.util.Optional;
 import turtlelab.classroom.web.WebException;
 import turtlelab.common.base.Json;
 
-/** A JSON parser for the room's records. It rejects missing fields and ignores unknown ones. */
+/**
+ * A JSON parser for the room's records. It ignores unknown fields, and rejects missing ones unless
+ * they are {@link EmptyIfAbsent}.
+ */
 public final class RoomJson {
     private static final JsonMapper JSON =
             JsonMapper.builder()
                     .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                    .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
                     .defaultSetterInfo(JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
                     .build();
 

@@ -24,12 +24,17 @@ public sealed interface SeatMessage {
      * A request for a seat; the response is a {@link SeatTicket}.
      *
      * @param name empty for none
+     * @param labSeat the lab's {@code LAB_SEAT}, which is the preferred number; 0 for none
      */
     @JsonTypeName("join")
-    record Join(String code, String name) implements SeatMessage {
+    record Join(String code, String name, @EmptyIfAbsent int labSeat) implements SeatMessage {
         public Join {
             code = RoomText.atMost(20, "the code", code);
             name = RoomText.atMost(40, "the name", name);
+        }
+
+        public Join(String code, String name) {
+            this(code, name, 0);
         }
     }
 
@@ -52,7 +57,8 @@ public sealed interface SeatMessage {
             int attempts,
             int hints,
             int seconds,
-            String version)
+            String version,
+            @EmptyIfAbsent SeatDetails details)
             implements SeatMessage {
         public At {
             lesson = RoomText.atMost(100, "the lesson", lesson);
@@ -62,6 +68,22 @@ public sealed interface SeatMessage {
             }
         }
 
+        /** A report without details. */
+        public At(
+                String lesson,
+                int step,
+                boolean met,
+                int attempts,
+                int hints,
+                int seconds,
+                String version) {
+            this(lesson, step, met, attempts, hints, seconds, version, new SeatDetails());
+        }
+
+        public At with(SeatDetails other) {
+            return new At(lesson, step, met, attempts, hints, seconds, version, other);
+        }
+
         /** Before the first lesson. */
         public static At nothing(String version) {
             return new At("", 0, false, 0, 0, 0, version);
@@ -69,7 +91,7 @@ public sealed interface SeatMessage {
 
         /** Returns a copy with another elapsed time. */
         public At after(int otherSeconds) {
-            return new At(lesson, step, met, attempts, hints, otherSeconds, version);
+            return new At(lesson, step, met, attempts, hints, otherSeconds, version, details);
         }
     }
 

@@ -1,11 +1,20 @@
 package turtlelab.classroom.room.roster;
 
+import java.util.List;
+import java.util.Map;
+
 /**
- * The length of a lesson, from the teacher's copy.
+ * The length and the predictions of a lesson, from the teacher's copy.
  *
  * @param minutes the author's estimate
+ * @param questions by step number
  */
-public record LessonOutline(int minutes, int steps) {
+public record LessonOutline(int minutes, int steps, Map<Integer, Question> questions) {
     /** For a lesson that only the learner has. */
-    static final LessonOutline UNKNOWN = new LessonOutline(10, 0);
+    static final LessonOutline UNKNOWN = new LessonOutline(10, 0, Map.of());
+
+    /** A prediction's question, with the number of the right answer. */
+    public record Question(String ask, List<String> answers, int right) {
+        static final Question UNKNOWN = new Question("", List.of(), 0);
+    }
 }

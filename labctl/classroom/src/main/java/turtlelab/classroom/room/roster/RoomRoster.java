@@ -2,8 +2,10 @@ package turtlelab.classroom.room.roster;
 
 import java.net.InetAddress;
 import java.time.InstantSource;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import turtlelab.classroom.room.message.RoomText;
@@ -29,6 +31,7 @@ public final class RoomRoster {
     private final JoinCode code;
     private final SeatTable seatTable = new SeatTable();
     private long lastNotice;
+    private Optional<TeacherNotice> lastOffer = Optional.empty();
 
     /**
      * Loads the stored roster and its code, or creates an empty one with a new code.
@@ -41,7 +44,7 @@ public final class RoomRoster {
             InstantSource clock,
             RandomGenerator random) {
         this.store = store;
-        this.lessons = Map.copyOf(lessons);
+        this.lessons = new LinkedHashMap<>(lessons);
         this.clock = clock;
         store.dropIfOld(clock);
         code =
@@ -67,11 +70,21 @@ public final class RoomRoster {
             seat.entry = seat.entry.named(join.name());
             return new SeatTicket(seat.entry.seat(), token);
         }
-        var ticket = new SeatTicket(seatTable.allocate(), WebToken.generate().text());
+        var ticket = new SeatTicket(seatTable.allocate(join.labSeat()), WebToken.generate().text());
         var digest = SeatTable.digest(ticket.token());
         var at = SeatMessage.At.nothing("");
         seatTable.add(
-                new SeatRecord(ticket.seat(), join.name(), digest, at, 0, now, Hand.DOWN, ""));
+                new SeatRecord(
+                        ticket.seat(),
+                        join.name(),
+                        digest,
+                        at,
+                        0,
+                        now,
+                        Hand.DOWN,
+                        "",
+                        new SeatHistory()));
+        lastOffer.ifPresent(it -> seatTable.taken(ticket.seat()).inbox.add(it, now));
         return ticket;
     }
 
@@ -118,11 +131,36 @@ public final class RoomRoster {
         return targets.size();
     }
 
+    /** The lessons and incidents that can be offered. */
+    public List<RoomOffer> offers() {
+        return RoomOffer.all(lessons.keySet());
+    }
+
+    /**
+     * Sends an offer to all seats, and to those that join later.
+     *
+     * @return to how many seats
+     */
+    public synchronized int offer(RoomOffer offer) {
+        if (!offers().contains(offer)) {
+            throw new WebException(
+                    404,
+                    "no such lesson or incident: pass `lesson NAME` from `labctl lesson list`, or"
+                            + " `incident NAME` from `labctl incident list`");
+        }
+        lastOffer = Optional.of(notice(TeacherNotice.Kind.SAY, offer.message()));
+        return say(EVERYBODY, offer.message());
+    }
+
+    public List<PredictionTally> predictions() {
+        return PredictionTally.of(rows(), lessons);
+    }
+
     /** Asks one seat to restart its lesson. */
     public synchronized void reset(int number) {
         var seat = seatTable.taken(number);
         var state = row(seat.entry).state();
-        if (state == RosterRow.State.AWAY || state == RosterRow.State.IDLE) {
+        if (state == RosterRow.State.AWAY || seat.entry.at().lesson().isEmpty()) {
             var why = state == RosterRow.State.AWAY ? "is away" : "has not started a lesson";
             throw new WebException(
                     409, "seat %d %s: send a message instead".formatted(number, why));

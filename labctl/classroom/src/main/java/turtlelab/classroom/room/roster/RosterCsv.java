@@ -4,10 +4,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import turtlelab.classroom.room.message.SeatDetails.IncidentResult;
 
 /** An RFC 4180 export of the roster. */
 public final class RosterCsv {
-    private static final String HEADER = "seat,name,lesson,step,minutes,attempts,hints\r\n";
+    private static final String HEADER =
+            "seat,name,lesson,step,minutes,attempts,hints,state,lab_seat,failing_check,"
+                    + "finished,lessons,predictions,incidents\r\n";
 
     /**
      * Where a spreadsheet would begin a formula: at the start, or behind a separator that it takes
@@ -26,6 +30,8 @@ public final class RosterCsv {
     }
 
     private static String line(RosterRow row) {
+        var details = row.details();
+        var history = row.history();
         return String.join(
                         ",",
                         String.valueOf(row.seat()),
@@ -34,8 +40,19 @@ public final class RosterCsv {
                         String.valueOf(row.step()),
                         String.valueOf(row.seconds() / 60),
                         String.valueOf(row.attempts()),
-                        String.valueOf(row.hints()))
+                        String.valueOf(row.hints()),
+                        row.state().toString(),
+                        details.labSeat() == 0 ? "" : String.valueOf(details.labSeat()),
+                        cell(details.failingCheck()),
+                        list(history.finished().stream()),
+                        list(history.lessons().stream().map(SeatHistory.LessonResult::describe)),
+                        list(history.predictions().stream().map(SeatHistory.Prediction::describe)),
+                        list(history.incidents().stream().map(IncidentResult::describe)))
                 + "\r\n";
+    }
+
+    private static String list(Stream<String> items) {
+        return cell(items.collect(Collectors.joining("; ")));
     }
 
     private static String cell(String text) {

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Locale;
+import turtlelab.classroom.room.message.EmptyIfAbsent;
 import turtlelab.classroom.room.message.RoomText;
+import turtlelab.classroom.room.message.SeatDetails;
 
 /**
  * One seat as the teacher sees it. Its texts are safe to print.
@@ -28,7 +30,9 @@ public record RosterRow(
         boolean hand,
         long handSeconds,
         String question,
-        String version) {
+        String version,
+        @EmptyIfAbsent SeatDetails details,
+        @EmptyIfAbsent SeatHistory history) {
 
     /** Raised hands in order, then stuck seats, longest first; the rest by seat number. */
     static final Comparator<RosterRow> BY_URGENCY =
@@ -48,7 +52,7 @@ public record RosterRow(
         STUCK,
         WORKING,
         DONE,
-        /** No lesson has been started. */
+        /** No lesson or incident has been started. */
         IDLE,
         AWAY,
         LEFT;
@@ -81,7 +85,9 @@ public record RosterRow(
                 hand.raised(),
                 hand.raised() ? Math.max(0, now - hand.since()) / 1000 : 0,
                 RoomText.escape(hand.question()),
-                RoomText.escape(at.version()));
+                RoomText.escape(at.version()),
+                at.details(),
+                entry.history());
     }
 
     private static Status status(SeatRecord entry, LessonOutline outline, Duration silence) {
@@ -96,8 +102,11 @@ public record RosterRow(
 
     private static Status atWork(SeatRecord entry, LessonOutline outline) {
         var at = entry.at();
+        if (at.details().hasOpenIncident()) {
+            return new Status(State.WORKING, "");
+        }
         if (at.lesson().isEmpty()) {
-            return new Status(State.IDLE, "");
+            return new Status(at.details().incidents().isEmpty() ? State.IDLE : State.DONE, "");
         }
         if (at.met() && at.step() >= outline.steps()) {
             return new Status(State.DONE, "");

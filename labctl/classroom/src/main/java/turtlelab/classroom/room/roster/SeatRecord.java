@@ -1,5 +1,6 @@
 package turtlelab.classroom.room.roster;
 
+import turtlelab.classroom.room.message.EmptyIfAbsent;
 import turtlelab.classroom.room.message.SeatMessage.At;
 
 /**
@@ -18,7 +19,8 @@ record SeatRecord(
         int settled,
         long heard,
         Hand hand,
-        String farewell) {
+        String farewell,
+        @EmptyIfAbsent SeatHistory history) {
 
     /** A raised hand, or {@link #DOWN}. */
     record Hand(long since, String question) {
@@ -38,11 +40,20 @@ record SeatRecord(
     }
 
     SeatRecord named(String other) {
-        return new SeatRecord(seat, other, digest, at, settled, heard, hand, farewell);
+        return new SeatRecord(seat, other, digest, at, settled, heard, hand, farewell, history);
     }
 
     SeatRecord with(At other, long now) {
-        return new SeatRecord(seat, name, digest, other, settledAt(other), now, hand, farewell);
+        return new SeatRecord(
+                seat,
+                name,
+                digest,
+                other,
+                settledAt(other),
+                now,
+                hand,
+                farewell,
+                history.with(other));
     }
 
     private int settledAt(At next) {
@@ -57,10 +68,10 @@ record SeatRecord(
     }
 
     SeatRecord with(Hand other) {
-        return new SeatRecord(seat, name, digest, at, settled, heard, other, farewell);
+        return new SeatRecord(seat, name, digest, at, settled, heard, other, farewell, history);
     }
 
     SeatRecord left(String why) {
-        return new SeatRecord(seat, name, digest, at, settled, heard, Hand.DOWN, why);
+        return new SeatRecord(seat, name, digest, at, settled, heard, Hand.DOWN, why, history);
     }
 }

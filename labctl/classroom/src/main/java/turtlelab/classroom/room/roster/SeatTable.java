@@ -45,8 +45,11 @@ final class SeatTable {
         byNumber.put(entry.seat(), new Seat(entry));
     }
 
-    /** Returns the next seat number. A full room evicts the oldest seat that has left. */
-    int allocate() {
+    /**
+     * Returns the preferred number if it is free, else the next. A full room evicts the oldest seat
+     * that has left.
+     */
+    int allocate(int preferred) {
         int next = byNumber.isEmpty() ? 1 : byNumber.lastKey() + 1;
         if (byNumber.size() >= MAX_SEATS) {
             var oldest =
@@ -56,7 +59,9 @@ final class SeatTable {
                             .orElseThrow(SeatTable::full);
             byNumber.remove(oldest.seat());
         }
-        return next;
+        boolean isFree =
+                preferred > 0 && preferred <= MAX_SEATS && !byNumber.containsKey(preferred);
+        return isFree ? preferred : next;
     }
 
     private static WebException full() {

@@ -3,6 +3,9 @@ package turtlelab.classroom.room.teacher;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.util.List;
 import turtlelab.classroom.event.WireNames;
+import turtlelab.classroom.room.message.EmptyIfAbsent;
+import turtlelab.classroom.room.roster.PredictionTally;
+import turtlelab.classroom.room.roster.RoomOffer;
 import turtlelab.classroom.room.roster.RoomRoster;
 import turtlelab.classroom.room.roster.RosterCsv;
 import turtlelab.classroom.room.roster.RosterRow;
@@ -11,7 +14,14 @@ import turtlelab.classroom.room.roster.RosterRow;
 public sealed interface TeacherCommand {
     /** All command types; the URL path of each is its name. */
     List<Class<? extends TeacherCommand>> KINDS =
-            List.of(Show.class, Export.class, Say.class, Reset.class, Lower.class, Dismiss.class);
+            List.of(
+                    Show.class,
+                    Export.class,
+                    Say.class,
+                    Offer.class,
+                    Reset.class,
+                    Lower.class,
+                    Dismiss.class);
 
     /** Executes the command and returns the response. */
     Object execute(RoomRoster roster, String address);
@@ -22,7 +32,12 @@ public sealed interface TeacherCommand {
     }
 
     /** The room at one moment, and how to join it. */
-    record Shown(String address, String code, List<RosterRow> seats) {}
+    record Shown(
+            String address,
+            String code,
+            List<RosterRow> seats,
+            @EmptyIfAbsent List<PredictionTally> predictions,
+            @EmptyIfAbsent List<RoomOffer> offers) {}
 
     /** The roster as CSV. */
     record Exported(String csv) {}
@@ -35,7 +50,8 @@ public sealed interface TeacherCommand {
     record Show() implements TeacherCommand {
         @Override
         public Shown execute(RoomRoster roster, String address) {
-            return new Shown(address, roster.code(), roster.rows());
+            return new Shown(
+                    address, roster.code(), roster.rows(), roster.predictions(), roster.offers());
         }
     }
 
@@ -54,6 +70,15 @@ public sealed interface TeacherCommand {
         @Override
         public Done execute(RoomRoster roster, String address) {
             return new Done(roster.say(seat, text));
+        }
+    }
+
+    /** Offers a lesson or an incident to all seats. */
+    @JsonTypeName("offer")
+    record Offer(String kind, String name) implements TeacherCommand {
+        @Override
+        public Done execute(RoomRoster roster, String address) {
+            return new Done(roster.offer(new RoomOffer(kind, name)));
         }
     }
 

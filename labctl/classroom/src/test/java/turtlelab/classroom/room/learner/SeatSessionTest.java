@@ -21,7 +21,7 @@ import turtlelab.common.base.RecordingClock;
 class SeatSessionTest {
     private final FakeRoom room = new FakeRoom();
     private final RoomMembership membership =
-            new RoomMembership("127.0.0.1", new SeatTicket(1, ""), "", false, 0);
+            new RoomMembership("127.0.0.1", new SeatTicket(1, ""), "", false, 0, true);
     private SeatFolder folder;
 
     @BeforeEach
@@ -76,7 +76,7 @@ class SeatSessionTest {
 
     @Test
     void itEndsWhenTheLearnerHasJoinedAnew() throws InterruptedException {
-        var other = new RoomMembership("127.0.0.1", new SeatTicket(1, ""), "", true, 1);
+        var other = new RoomMembership("127.0.0.1", new SeatTicket(1, ""), "", true, 1, true);
         assertThat(attend(() -> folder.save(other))).isEmpty();
     }
 }

@@ -3,9 +3,11 @@ package turtlelab.classroom.room.message;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import turtlelab.classroom.room.learner.RoomMembership;
 
 class RoomJsonTest {
     @ParameterizedTest
@@ -14,6 +16,7 @@ class RoomJsonTest {
                 "",
                 "null",
                 "[]",
+                "{\"text\":\"\"}",
                 "{\"raised\":true}",
                 "{\"raised\":true,\"text\":null}",
                 "{\"raised\":{},\"text\":\"\"}"
@@ -39,5 +42,24 @@ class RoomJsonTest {
                                 RoomJson.read(
                                         json.formatted("x".repeat(201)), SeatMessage.Help.class))
                 .hasMessage("the question has 201 characters: shorten it to 200");
+    }
+
+    @Test
+    void anOlderLearnerJoinsWithoutALabSeat() {
+        assertThat(RoomJson.read("{\"code\":\"A\",\"name\":\"\"}", SeatMessage.Join.class))
+                .isEqualTo(new SeatMessage.Join("A", "", 0));
+    }
+
+    @Test
+    void aSeatTakenWithAnOlderVersionSharesNoDetails() {
+        var json =
+                """
+                {"address":"127.0.0.1","ticket":{"seat":1,"token":"t"},"name":"",
+                 "mayReset":false,"joined":1}
+                """;
+        var plain = SeatMessage.At.nothing("1");
+        var detailed = plain.with(new SeatDetails(8, "No leader.", 1, List.of(), List.of()));
+
+        assertThat(RoomJson.read(json, RoomMembership.class).shared(detailed)).isEqualTo(plain);
     }
 }

@@ -100,4 +100,24 @@ class RoomRosterTest {
         assertThatThrownBy(() -> roster.say(1, "hello")).hasMessageContaining("nobody has seat 1");
         assertThat(roster.say(RoomRoster.EVERYBODY, "hello")).isOne();
     }
+
+    @Test
+    void aLabSeatKeepsItsNumberUnlessThatIsTaken() {
+        var join = new SeatMessage.Join(room.roster.code(), "", 8);
+
+        assertThat(room.roster.join(RosterFixture.HERE, "", join).seat()).isEqualTo(8);
+        assertThat(room.roster.join(RosterFixture.HERE, "", join).seat()).isEqualTo(9);
+    }
+
+    @Test
+    void anOfferIsAnOrdinaryMessageAndReachesThoseWhoJoinLater() {
+        var early = room.join("Eve");
+        room.roster.offer(new RoomOffer("lesson", "quorum"));
+
+        for (var token : List.of(early, room.join("Lee"))) {
+            var notice = room.notices(token, 0).getFirst();
+            assertThat(notice.kind()).isEqualTo(TeacherNotice.Kind.SAY);
+            assertThat(notice.text()).contains("`labctl lesson start quorum`");
+        }
+    }
 }

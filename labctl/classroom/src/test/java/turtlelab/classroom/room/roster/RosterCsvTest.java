@@ -15,9 +15,11 @@ class RosterCsvTest {
         room.at(room.join(""), 1, false, 4, 20);
         assertThat(RosterCsv.of(room.roster.rows()).split("\r\n", -1))
                 .containsExactly(
-                        "seat,name,lesson,step,minutes,attempts,hints",
-                        "1,Ada,quorum,2,2,1,1",
-                        "2,,quorum,1,0,4,1",
+                        "seat,name,lesson,step,minutes,attempts,hints,state,lab_seat,"
+                                + "failing_check,finished,lessons,predictions,incidents",
+                        "1,Ada,quorum,2,2,1,1,working,,,,"
+                                + "\"quorum: step 2, attempts 1, hints 1\",,",
+                        "2,,quorum,1,0,4,1,stuck,,,,\"quorum: step 1, attempts 4, hints 1\",,",
                         "");
     }
 

@@ -25,7 +25,12 @@ final class RosterFixture {
     }
 
     RoomRoster reopened() {
-        return new RoomRoster(store, Map.of("quorum", new LessonOutline(5, 3)), () -> now, random);
+        var question = new LessonOutline.Question("How many?", List.of("one", "two"), 2);
+        return new RoomRoster(
+                store,
+                Map.of("quorum", new LessonOutline(5, 3, Map.of(1, question))),
+                () -> now,
+                random);
     }
 
     void pass(Duration length) {

@@ -59,4 +59,18 @@ class RosterStoreTest {
         room.roster.save();
         assertThat(Files.readString(file)).contains("Bob").doesNotContain("Ada");
     }
+
+    @Test
+    void aSeatStoredWithoutDetailsIsRead() throws IOException {
+        var line =
+                """
+                {"seat":2,"name":"Bob","digest":"d","at":{"lesson":"quorum","step":1,"met":false,\
+                "attempts":0,"hints":0,"seconds":0,"version":"1"},"settled":0,"heard":%d,\
+                "hand":{"since":0,"question":""},"farewell":""}
+                """
+                        .formatted(room.now.toEpochMilli());
+        Files.writeString(file, line, StandardOpenOption.APPEND);
+
+        assertThat(RosterCsv.of(room.reopened().rows())).contains("2,Bob,quorum,1,0,0,0,working");
+    }
 }
