@@ -13,6 +13,7 @@ import java.util.Map;
  * @param failures the number of failed client calls
  * @param peers empty unless the node leads
  * @param syncing whether a term, vote or entry is not on disk yet
+ * @param arrivals the number of peer messages that it has received
  */
 public record RaftStatusReport(
         RoleState standing,
@@ -22,7 +23,8 @@ public record RaftStatusReport(
         int roster,
         long failures,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<PeerIndexes> peers,
-        boolean syncing) {
+        boolean syncing,
+        long arrivals) {
 
     /** The request for everything but log entries. */
     public static final String REQUEST = "look";

@@ -10,6 +10,9 @@ import turtlelab.labctl.lab.LiveLab;
 
 /** A check of what the user would lose if the existing lab were replaced. */
 public record LabReplacementGuard(LiveLab lab) {
+    /** Saved in a lab that a lesson created. */
+    private static final String LESSON_MARK = "lesson";
+
     /** A phrase that says why the lab should be kept; empty if it holds nothing of value. */
     public Optional<String> reasonToKeep() throws InterruptedException {
         var incidents = new IncidentStore(lab.folder());
@@ -18,6 +21,9 @@ public record LabReplacementGuard(LiveLab lab) {
         }
         if (lab.driver().hasInstalledDaemon()) {
             return Optional.of("this lab has machines of the driver " + lab.lab().driver());
+        }
+        if (lab.folder().saved(LESSON_MARK).isPresent()) {
+            return Optional.empty(); // its keys are the lesson's
         }
         boolean isShop = incidents.ownsLab();
         var counts =

@@ -24,6 +24,7 @@ public final class ChildJvm {
                     "-XX:+ExitOnOutOfMemoryError",
                     "-Xlog:disable",
                     "-Djava.locale.providers=SPI",
+                    "--sun-misc-unsafe-memory-access=allow",
                     "--enable-native-access=ALL-UNNAMED");
 
     /** The flags of this JVM that let the child use the same AOT cache. */

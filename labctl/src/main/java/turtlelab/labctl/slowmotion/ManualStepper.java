@@ -28,6 +28,9 @@ record ManualStepper(RelayControlClient control, ClusterInspector inspector, Clo
     /** A client that was just started needs a moment to cause the selected message. */
     private static final Duration MATCH_TIMEOUT = Duration.ofSeconds(5);
 
+    /** A large message is still being read after it has left the relay; a fault may lose it. */
+    private static final Duration ARRIVAL_TIMEOUT = Duration.ofSeconds(3);
+
     /** Time for a node's response to reach the relay. */
     private static final Duration SETTLE_TIME = Duration.ofMillis(100);
 
@@ -76,8 +79,24 @@ record ManualStepper(RelayControlClient control, ClusterInspector inspector, Clo
                 && !deadline.isOver()) {
             time.pause(POLL_INTERVAL);
         }
+        deadline = Deadline.in(ARRIVAL_TIMEOUT, time);
+        var _ = deadline.await(POLL_INTERVAL, () -> haveArrived(messages, before));
         happened.addAll(changesSince(before));
         return happened;
+    }
+
+    private boolean haveArrived(List<MessageEvent> messages, Map<String, RaftStatusReport> before) {
+        var now = inspector.poll();
+        return messages.stream()
+                .map(it -> it.link().to())
+                .allMatch(
+                        node -> {
+                            var then = before.get(node);
+                            var report = now.get(node);
+                            return then == null
+                                    || report == null
+                                    || report.arrivals() > then.arrivals();
+                        });
     }
 
     List<String> drop(MessageSelector selector, MessageSelector.Scope scope)

@@ -174,4 +174,14 @@ class IncidentSessionTest {
         assertThat(labctl("incident finish --give-up").out())
                 .contains("steps 1,", "compaction, served by turtle1 [step]");
     }
+
+    @Test
+    void theLabOfALessonNeedsNoConsent() throws InterruptedException {
+        var lab = TestLabs.live(store().folder().recorded().orElseThrow(), driver, folder);
+        assertThat(new LabReplacementGuard(lab).reasonToKeep()).isPresent();
+
+        lab.folder().save("lesson", "verdict");
+
+        assertThat(new LabReplacementGuard(lab).reasonToKeep()).isEmpty();
+    }
 }

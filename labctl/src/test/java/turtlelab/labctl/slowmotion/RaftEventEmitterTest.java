@@ -38,7 +38,8 @@ class RaftEventEmitterTest {
                         role == RaftStatusReport.RaftRole.LEADER
                                 ? List.of(new RaftStatusReport.PeerIndexes("b", last + 1, first))
                                 : List.of(),
-                        false);
+                        false,
+                        0);
         asked.add(teller.nextRequest(Duration.ofMillis(millis).toNanos()));
         teller.emit(statusReport, Duration.ofMillis(millis).toNanos(), false);
     }

@@ -91,7 +91,8 @@ public record RaftInspector(RaftConsensus engine, Replica replica, LongSupplier 
                                         new RaftStatusReport.PeerIndexes(
                                                 hex(it.id()), it.next(), it.match()))
                         .toList(),
-                view.view().syncing());
+                view.view().syncing(),
+                engine.arrivals());
     }
 
     /** Two logs that share an entry share all before it. */

@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
@@ -58,6 +59,7 @@ public final class RaftConsensus implements Consensus, MessageSink {
     private final BatchExecutor<SnapshotWorker.Task> snapshot;
     private final CountDownLatch ended = new CountDownLatch(1);
     private final AtomicBoolean failed = new AtomicBoolean();
+    private final AtomicLong arrivals = new AtomicLong();
     private volatile boolean stopping;
     private volatile boolean closed;
     private volatile RaftStatus status;
@@ -187,6 +189,12 @@ public final class RaftConsensus implements Consensus, MessageSink {
     @Override
     public void received(RaftMessage message) {
         inbox.offerMessage(new EngineEvent.Arrived(message));
+        arrivals.incrementAndGet();
+    }
+
+    /** The number of peer messages so far. A later {@link #inspect} sees their effects. */
+    public long arrivals() {
+        return arrivals.get();
     }
 
     @Override
