@@ -29,7 +29,7 @@ public record IncidentLauncher(LiveLab planned, LabctlInvoker labctl, RandomGene
         int count = planned.lab().nodes().size();
         if (planned.driver() instanceof MachineDriver && count != NODES) {
             return Optional.of(
-                    "an incident needs three machines, not %d: add --seat 1 to run it in local processes"
+                    "an incident needs three machines, not %d: add --seat 1 for a local one"
                             .formatted(count));
         }
         return IncidentScenario.of(incident.name())

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import turtlelab.node.base.ClusterId;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.base.concurrent.PeriodicTask;
@@ -28,6 +30,7 @@ import turtlelab.node.replica.maintenance.DirectMemory;
 import turtlelab.node.replica.maintenance.Maintenance;
 import turtlelab.node.replica.maintenance.QuotaMonitor;
 import turtlelab.node.replica.maintenance.StoreMaintenance;
+import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.ReplicatedState;
 import turtlelab.node.state.ResponseBudget;
@@ -47,6 +50,8 @@ import turtlelab.node.storage.UnfinishedChange;
  * engine first, then {@link #close}.
  */
 public final class LocalReplica implements Replica, StateMachine, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(LocalReplica.class);
+
     private static final Duration TICK = Duration.ofMillis(100);
 
     private final ReplicaSettings settings;
@@ -253,6 +258,11 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
         var command = proposal.command();
         var result = applyMetrics.timed(() -> state.get().apply(command, entry.term(), budget));
         v2Events.add(result);
+        if (command instanceof Command.DisarmAlarm
+                && result instanceof ApplyResult.Alarmed(var alarms)) {
+            // As etcd does. A lab's incident timeline reads this line.
+            alarms.forEach(it -> LOG.info("alarm disarmed: {} of {}", it.alarm(), it.member()));
+        }
         if (command instanceof Command.LogIn login) {
             logins.accept(login);
         }

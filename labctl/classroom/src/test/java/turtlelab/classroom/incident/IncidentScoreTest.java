@@ -28,8 +28,8 @@ class IncidentScoreTest {
 
     @Test
     void eachStepAboveParCostsTwoAndLookingNothing() {
-        assertThat(points(ATTEMPT, List.of(), steps(4, "restart"))).isEqualTo(100);
-        assertThat(points(ATTEMPT, List.of(), steps(7, "restart"))).isEqualTo(94);
+        assertThat(points(ATTEMPT, List.of(), steps(5, "restart"))).isEqualTo(100);
+        assertThat(points(ATTEMPT, List.of(), steps(8, "restart"))).isEqualTo(94);
         assertThat(points(ATTEMPT, List.of(), steps(50, "status"))).isEqualTo(100);
     }
 

@@ -4,8 +4,6 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.state.Command;
@@ -18,8 +16,6 @@ import turtlelab.node.storage.StorageTable;
  */
 public final class AlarmStore {
     public static final String TABLE = "alarms";
-
-    private static final Logger LOG = LoggerFactory.getLogger(AlarmStore.class);
 
     private final StorageTable table;
     private final TreeSet<RaisedAlarm> raised = new TreeSet<>();
@@ -41,11 +37,7 @@ public final class AlarmStore {
     /** Clears an alarm; false if it was not active. */
     public boolean disarm(RaisedAlarm alarm) {
         table.remove(encode(alarm));
-        boolean wasActive = raised.remove(alarm);
-        if (wasActive) { // as in etcd; a lab's incident timeline reads this line
-            LOG.info("alarm disarmed: {} of member {}", alarm.alarm(), alarm.member());
-        }
-        return wasActive;
+        return raised.remove(alarm);
     }
 
     /** By kind, then by member. */

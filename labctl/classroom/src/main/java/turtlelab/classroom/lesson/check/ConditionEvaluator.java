@@ -33,25 +33,6 @@ record ConditionEvaluator(
             case KEY -> hasKey(value);
             case VALUE -> hasValue(value);
             case WRITE_MS -> lab.writeMillis() >= 0 && ClauseSyntax.fits(value, lab.writeMillis());
-            case PREVIOUS,
-                    LEASED,
-                    PREFIX,
-                    REVISION,
-                    RESTARTED,
-                    CUT_LINKS,
-                    SLOW_DISKS,
-                    VERSION,
-                    METRIC,
-                    ALARM,
-                    ALLOWED,
-                    DENIED,
-                    SNAPSHOTS,
-                    CERTIFICATE_DAYS,
-                    CONFIGMAP,
-                    INCIDENT,
-                    LOGGED ->
-                    facts().compare(keyword, value).holds();
-            case TIME, ROLE, REPLICAS, COMMITTED, HELD -> facts().compare(keyword, value).holds();
             case AMOUNT, ENTRY -> true; // compared by the keyword beside it
             case ANSWERED -> command.answer().filter(rightAnswer()::equalsIgnoreCase).isPresent();
             case REQUEST -> request.is(value);
@@ -67,6 +48,7 @@ record ConditionEvaluator(
                     (command.isSerializable() || request.isSerializable())
                             == Boolean.parseBoolean(value);
             case AT -> !endpoint().isEmpty() && ClauseSyntax.orNot(value, this::wasAt);
+            default -> facts().compare(keyword, value).holds();
         };
     }
 
