@@ -1,11 +1,9 @@
 package turtlelab.node.sim.bugs;
 
-import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
-import turtlelab.node.base.TimeSource;
 import turtlelab.node.sim.NodeBugs;
 import turtlelab.node.sim.NodeStack;
 import turtlelab.node.sim.SeedRunner;
@@ -17,7 +15,7 @@ import turtlelab.node.sim.member.FullMemberStack;
  * classes. It is not run on its own; SimulationTest covers the unmodified node.
  */
 class MutantSimulation {
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final int MAX_SEEDS = 1000;
 
     @Test
     void invariantsHold() {
@@ -36,8 +34,7 @@ class MutantSimulation {
 
     private static void run(
             UnaryOperator<SimulationPlan> circumstances, LongFunction<NodeStack> nodes) {
-        var deadline = TimeSource.SYSTEM.deadline(TIMEOUT);
-        for (long seed = 1; !TimeSource.SYSTEM.isPast(deadline); seed++) {
+        for (long seed = 1; seed <= MAX_SEEDS; seed++) {
             var random = new SplittableRandom(seed);
             var plan = circumstances.apply(SimulationPlan.of(random));
             var violation =

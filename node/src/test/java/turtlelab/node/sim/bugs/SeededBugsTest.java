@@ -2,7 +2,6 @@ package turtlelab.node.sim.bugs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -16,7 +15,7 @@ import turtlelab.node.sim.check.InvariantViolation.Invariant;
 
 /** The simulator must detect every seeded bug, through an invariant that the bug violates. */
 class SeededBugsTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final int MAX_SEEDS = 1000;
     private static final Map<SeededBug, Detection> DETECTIONS = new ConcurrentSkipListMap<>();
 
     private record Detection(long seeds, double seconds, Invariant invariant) {}
@@ -30,8 +29,7 @@ class SeededBugsTest {
     @EnumSource
     void isDetected(SeededBug bug) {
         var start = TimeSource.SYSTEM.nanos();
-        var deadline = TimeSource.SYSTEM.deadline(TIMEOUT);
-        for (long seed = 1; !TimeSource.SYSTEM.isPast(deadline); seed++) {
+        for (long seed = 1; seed <= MAX_SEEDS; seed++) {
             var violation = bug.run(seed).violation();
             if (violation != null) {
                 assertThat(bug.broken()).as(violation.getMessage()).contains(violation.invariant());
@@ -40,7 +38,7 @@ class SeededBugsTest {
                 return;
             }
         }
-        throw new AssertionError(bug + " was not detected within " + TIMEOUT);
+        throw new AssertionError(bug + " was not detected within " + MAX_SEEDS + " seeds");
     }
 
     @AfterAll
