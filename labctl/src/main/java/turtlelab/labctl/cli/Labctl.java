@@ -234,6 +234,7 @@ public final class Labctl implements CliSession.Source, CommandInvoker {
                 .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, LabctlCommands::listByTask);
         addSharedOptions(line);
         session.seat().map(SeatArguments::defaults).ifPresent(line::setDefaultValueProvider);
+        line.setExpandAtFiles(isTopLevel); // a page or a lesson must not read files that way
         line.setExecutionStrategy(this::runAndRegister);
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setParameterExceptionHandler((e, _) -> usageError(e));

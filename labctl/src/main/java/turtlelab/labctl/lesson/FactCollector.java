@@ -46,19 +46,17 @@ final class FactCollector {
     void addNode(NodeSpec node, Optional<NodeProcess> process, Optional<NodeStatus> status) {
         put(LabFact.PID.key(node.name()), process.map(NodeProcess::pid));
         put(LabFact.VERSION.key(node.name()), status.map(NodeStatus::version));
-        if (status.isPresent()) {
+        if (status.isPresent() && lesson.checks(CheckKeyword.METRIC)) {
+            var text = lab.client(node).allMetrics().toOptional().orElse("");
             lesson.values(CheckKeyword.METRIC)
-                    .forEach(it -> put(LabFact.METRIC.key(node.name(), it), metric(node, it)));
+                    .forEach(it -> put(LabFact.METRIC.key(node.name(), it), metric(text, it)));
         }
     }
 
     /** The rounded sum of the selected samples. */
-    private Optional<Long> metric(NodeSpec node, String selector) {
+    private static Optional<Long> metric(String text, String selector) {
         var parts = SELECTOR.matcher(selector).results().findFirst().orElseThrow();
-        return lab.client(node)
-                .metrics(parts.group(1))
-                .toOptional()
-                .map(it -> MetricSample.parse(it, parts.group(1)))
+        return Optional.of(MetricSample.parse(text, parts.group(1)))
                 .filter(it -> !it.isEmpty())
                 .map(
                         all ->

@@ -10,6 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import turtlelab.common.base.ThoroughMode;
 import turtlelab.node.sim.check.FaultCoverage;
 import turtlelab.node.sim.check.FaultCoverage.Fact;
@@ -30,6 +31,7 @@ class SimulationTest {
     private final List<String> failures = new ArrayList<>();
 
     @Test
+    @Timeout(value = 12, unit = TimeUnit.HOURS) // a thousand seeds can exceed the default limit
     void everySeedKeepsEveryInvariant() throws InterruptedException {
         var next = new AtomicLong(FIRST);
         try (var threads = Executors.newFixedThreadPool(THREADS)) {

@@ -84,13 +84,20 @@ final class CliLessonContext implements LessonHost {
         return runIn(Objects.requireNonNull(folder.path().getParent()), args, input);
     }
 
-    /** Runs a command in this folder, without the learner's ETCDCTL variables. */
+    /** Runs a command in this folder, without the learner's endpoints and credentials. */
     CommandResult runIn(Path where, List<String> args, String input) {
         var output = new ByteArrayOutputStream();
         var print = new PrintStream(output, true, UTF_8);
         var session = options.session();
         var environment = new HashMap<>(session.environment());
-        environment.keySet().removeIf(it -> it.startsWith("ETCDCTL_"));
+        // etcdctl rejects a flag beside its variable.
+        boolean keepsTimeouts = args.stream().noneMatch(it -> it.contains("-timeout"));
+        environment
+                .keySet()
+                .removeIf(
+                        it ->
+                                it.startsWith("ETCDCTL_")
+                                        && !(keepsTimeouts && it.endsWith("_TIMEOUT")));
         var streams = new StdStreams(new ByteArrayInputStream(input.getBytes(UTF_8)), print, print);
         var quiet = session.with(streams, Terminal.none()).with(environment).in(where);
         return new CommandResult(options.invoker().call(quiet, args), output.toString(UTF_8));
