@@ -80,7 +80,7 @@ record Chromium(ChromeDriverService service, RemoteWebDriver driver) implements 
                 "--headless",
                 "--no-sandbox", // CI is root; only our own page is opened
                 "--disable-gpu",
-                        "--force-prefers-reduced-motion", // software rendering starves the nodes
+                "--force-prefers-reduced-motion", // software rendering starves the nodes
                 "--disable-dev-shm-usage",
                 "--disable-lcd-text",
                 // No name resolution and no proxy, so it cannot reach the network.

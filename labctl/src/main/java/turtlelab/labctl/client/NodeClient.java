@@ -55,10 +55,6 @@ public final class NodeClient {
         return attempt(() -> get("/metrics?" + query).body());
     }
 
-    public NodeResult<String> allMetrics() {
-        return attempt(() -> get("/metrics").body());
-    }
-
     /** The v2 API's response for this key, which begins with a slash. */
     public NodeResult<JsonNode> v2(String key) {
         return attempt(() -> getJson("/v2/keys" + key));

@@ -17,7 +17,7 @@ import turtlelab.labctl.lab.status.NodeReport;
 record NodeChecks(LiveLab lab) {
     private static final String MERGE_CLUSTERS =
             "choose the cluster to keep, copy the keys that only the other has, then run `labctl"
-                + " replace NODE` for the other's nodes";
+                    + " replace NODE` for the other's nodes";
 
     List<Diagnostic> findings() {
         var nodes = lab.lab().nodes();

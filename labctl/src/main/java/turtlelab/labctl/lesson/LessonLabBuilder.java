@@ -1,12 +1,10 @@
 package turtlelab.labctl.lesson;
 
 import java.time.Duration;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Random;
 import java.util.function.BooleanSupplier;
 import turtlelab.classroom.lesson.LessonLine;
 import turtlelab.classroom.lesson.LessonProgress;
@@ -106,14 +104,13 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
 
     private static void fill(LiveLab lab, String key) {
         var node = lab.client(lab.lab().nodes().getFirst());
-        var noise = new byte[FILL_BYTES];
-        new Random(0).nextBytes(noise);
+
         for (int i = 0; node.status().toOptional().filter(NodeStatus::isFull).isEmpty(); i++) {
             if (i == MAX_FILL_WRITES) {
                 throw failed(
                         "the quota is not reached: lower quota-backend-bytes under 'settings'");
             }
-            var _ = new KeyValueClient(node).put(key, Base64.getEncoder().encodeToString(noise));
+            var _ = new KeyValueClient(node).put(key, "x".repeat(FILL_BYTES));
         }
     }
 

@@ -48,7 +48,8 @@ record LessonStartGuard(LessonHost host) {
                                                 && !isEmpty(it));
         if (foreign.isPresent()) {
             throw refused(
-                    "a lab that no lesson created exists here (%s), and may hold your keys: pass --replace%s"
+                    ("a lab that no lesson created exists here (%s), and may hold your keys:"
+                                    + " pass --replace%s")
                             .formatted(
                                     foreign.get().lab().names(),
                                     target.onMachines()
@@ -65,7 +66,8 @@ record LessonStartGuard(LessonHost host) {
                 .findFirst()
                 .map(
                         it ->
-                                "it needs %d machines, and there are %d: create them with `TURTLES=%d vagrant up`, or leave out --driver"
+                                ("it needs %d machines, and there are %d: create them with"
+                                                + " `TURTLES=%d vagrant up`, or leave out --driver")
                                         .formatted(it, count, it));
     }
 

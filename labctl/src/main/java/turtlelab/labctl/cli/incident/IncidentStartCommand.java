@@ -109,9 +109,9 @@ final class IncidentStartCommand implements Callable<Integer> {
             throw refusal(
                     machines.isPresent()
                             ? "this lab has machines: leave --driver out to use them, or add --seat"
-                                  + " 1"
+                                    + " 1"
                             : "an incident runs in local processes or on existing machines: leave"
-                                  + " --driver out, or run `vagrant up` first");
+                                    + " --driver out, or run `vagrant up` first");
         }
         if (machines.isPresent()) {
             return machines.get().withLab(machines.get().lab().withEngine(engine));
@@ -135,7 +135,7 @@ final class IncidentStartCommand implements Callable<Integer> {
                     reasonToKeep.get()
                             + (hasMachines(lab)
                                     ? ": pass --replace to delete the data of their cluster; the"
-                                          + " machines stay"
+                                            + " machines stay"
                                     : ": pass --replace to take the lab down, with all its data"));
         }
     }

@@ -56,7 +56,8 @@ final class LessonNextCommand extends BaseLessonCommand {
             if (obstacle.isPresent()) {
                 printer()
                         .print(
-                                "The next lesson is `labctl lesson start %s`, but %s. `labctl lesson list` shows the others."
+                                ("The next lesson is `labctl lesson start %s`, but %s."
+                                                + " `labctl lesson list` shows the others.")
                                         .formatted(next.get().name(), obstacle.get()));
                 return ExitCodes.OK;
             }

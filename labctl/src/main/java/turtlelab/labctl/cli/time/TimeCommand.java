@@ -22,7 +22,7 @@ import turtlelab.labctl.slowmotion.TimeController;
         header = "Slow down time on all nodes, or step it manually.",
         description = {
             "Without an argument it shows the current speed, the Raft state and the held messages."
-                + " It needs turtled, on the driver local or netns.",
+                    + " It needs turtled, on the driver local or netns.",
             "",
             "  normal            normal speed",
             "  0.1x              a tenth of it; messages are delayed",

@@ -13,16 +13,16 @@ public record LessonCommandPolicy(LessonScope scope) {
     private static final Set<String> LABCTL =
             words(
                     """
-                    up down start stop restart kill pause resume add replace status logs config doctor
-                    fault check time ctl quorum what-if join discovery dns dns-cluster auto certs
-                    incident kube
+                    up down start stop restart kill pause resume add replace status logs config
+                    doctor fault check time ctl quorum what-if join discovery dns dns-cluster auto
+                    certs incident kube
                     """);
     private static final Set<String> ETCDCTL =
             words(
                     """
                     alarm auth check cluster-health compact compaction defrag del downgrade elect
-                    endpoint get hashkv help lease lock ls member mk mkdir move-leader put rm rmdir role
-                    set setdir snapshot txn update updatedir user version watch
+                    endpoint get hashkv help lease lock ls member mk mkdir move-leader put rm rmdir
+                    role set setdir snapshot txn update updatedir user version watch
                     """);
 
     /**

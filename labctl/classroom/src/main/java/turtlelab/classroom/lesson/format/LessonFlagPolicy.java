@@ -13,12 +13,12 @@ record LessonFlagPolicy(LessonScope scope, String command) {
             words(
                     """
                     --all --allow-destructive --clients --cluster --controllers --count-only --debug
-                    --detail --dir --dry-run --explain --export --force --force-new-cluster --from-key
-                    --give-up --help --hex --ignore-lease --ignore-value --json --keys --keys-only
-                    --kinds --learner --mark-compacted --no-learner --no-password --no-sync --once
-                    --one-by-one --physical --prefix --prev-kv --print-value-only --progress-notify
-                    --quorum --random --recursive --replace --scripts --show --skip-hash-check --sort
-                    --ssl --tls --verbose --voter --with-index -h -p -r
+                    --detail --dir --dry-run --explain --export --force --force-new-cluster
+                    --from-key --give-up --help --hex --ignore-lease --ignore-value --json --keys
+                    --keys-only --kinds --learner --mark-compacted --no-learner --no-password
+                    --no-sync --once --one-by-one --physical --prefix --prev-kv --print-value-only
+                    --progress-notify --quorum --random --recursive --replace --scripts --show
+                    --skip-hash-check --sort --ssl --tls --verbose --voter --with-index -h -p -r
                     """);
     private static final Set<String> WITH_VALUE =
             words(
@@ -26,19 +26,20 @@ record LessonFlagPolicy(LessonScope scope, String command) {
                     --add --as --bump-revision --cluster-size --command-timeout --consistency --days
                     --dead-after --delay --dial-timeout --dns-timeout --domain --down --drop-every
                     --engine --every --expect --fail-every --for --format --from-literal --hosts
-                    --initial-cluster-token --inject-anomaly --interval --jitter --join-strategy --lease
-                    --limit --members --name --namespace --negative-ttl --new-user-password --nodes
-                    --one-way --order --password --propagation --recovery --relay --remove --remove-dead
-                    --request-timeout --rev --seed --service-name --size --sort-by --stale --stale-for
-                    --swap-with-index --swap-with-value --tail --timeout --token-ttl --total-timeout
-                    --ttl --user --wait --with-value --workload --write-out -n -w
+                    --initial-cluster-token --inject-anomaly --interval --jitter --join-strategy
+                    --lease --limit --members --name --namespace --negative-ttl --new-user-password
+                    --nodes --one-way --order --password --propagation --recovery --relay --remove
+                    --remove-dead --request-timeout --rev --seed --service-name --size --sort-by
+                    --stale --stale-for --swap-with-index --swap-with-value --tail --timeout
+                    --token-ttl --total-timeout --ttl --user --wait --with-value --workload
+                    --write-out -n -w
                     """);
     private static final Set<String> ADDRESSES =
             words(
                     """
                     --advertise --discovery --dns-server --endpoint --endpoints
-                    --initial-advertise-peer-urls --initial-cluster --listen --peer-urls --peers --seeds
-                    --server
+                    --initial-advertise-peer-urls --initial-cluster --listen --peer-urls --peers
+                    --seeds --server
                     """);
 
     static Set<String> words(String text) {
