@@ -39,13 +39,13 @@ public final class LessonSteps {
         for (int step = 1; step <= steps; step++) {
             theLessonSays("Step " + step + " of");
             completeStep();
-            Screenshots.save(name + "-" + step, page());
             if (step < steps) {
                 page().press("Next");
                 assertSucceeds(ANSWER);
             }
         }
         theLessonSays("The lesson is done.");
+        Screenshots.save(name, page());
     }
 
     private void completeStep() {

@@ -154,7 +154,7 @@ record ViewPage(RemoteWebDriver driver) {
     void await(String what, BooleanSupplier holds) {
         new FluentWait<>(holds)
                 .withTimeout(TIMEOUT)
-                .pollingEvery(Duration.ofMillis(100))
+                .pollingEvery(Duration.ofMillis(200))
                 .ignoring(NoSuchElementException.class, StaleElementReferenceException.class)
                 .ignoring(ElementNotInteractableException.class)
                 .withMessage(() -> what + "; the page says:\n" + turtles() + "\n" + text("body"))

@@ -5,7 +5,7 @@ import { Graphs } from "./draw/graphs.js";
 import { Headline } from "./draw/headline.js";
 import { Lists } from "./draw/lists.js";
 import { Logs } from "./draw/logs.js";
-import { Pond } from "./draw/diagram.js";
+import { Pond, REDUCED_MOTION } from "./draw/diagram.js";
 import { Timeline } from "./draw/timeline.js";
 import { Playhead } from "./model/playhead.js";
 import { CoursePanel } from "./panel/course.js";
@@ -19,7 +19,8 @@ import { SlowMotion } from "./panel/slow-motion.js";
 import { Stream } from "./stream.js";
 
 /** About 30 frames a second, to leave CPU for the nodes. */
-const FRAME_INTERVAL = 30;
+const FRAME_PAUSE = 20;
+const REDUCED_MOTION_PAUSE = 200;
 
 const stream = new Stream();
 const playhead = new Playhead();
@@ -39,13 +40,10 @@ const parts = [
   new Lists(playhead),
   new Timeline(playhead),
 ];
-let drawnAt = -Infinity;
 
-/** @param {number} tick */
-function draw(tick) {
-  requestAnimationFrame(draw);
-  if (tick - drawnAt < FRAME_INTERVAL) return;
-  drawnAt = tick;
+function draw() {
+  const pause = REDUCED_MOTION.matches ? REDUCED_MOTION_PAUSE : FRAME_PAUSE;
+  setTimeout(() => requestAnimationFrame(draw), pause);
   const { journal } = stream;
   const now = stream.now();
   const time = playhead.time(journal, now);

@@ -16,7 +16,7 @@ import { TurtleShape } from "./turtle.js";
 
 /** Events arrive in batches; without this lag a message would first appear mid-link. */
 const BATCH_DELAY = 100;
-const REDUCED_MOTION = matchMedia("(prefers-reduced-motion: reduce)");
+export const REDUCED_MOTION = matchMedia("(prefers-reduced-motion: reduce)");
 
 export class Pond {
   #root = byId("pond");

@@ -79,7 +79,8 @@ export class LessonPanel {
       const correct = inline(lesson, answers[right - 1]);
       const verdict = chosen === right ? ["Correct."] : ["Answer: ", ...correct, "."];
       const lead = element("strong", {}, ...verdict);
-      byId("explanation").replaceChildren(lead, " ", ...inline(lesson, because));
+      const recalled = element("span", { class: "soft" }, ...inline(lesson, ask));
+      byId("explanation").replaceChildren(recalled, " ", lead, " ", ...inline(lesson, because));
       byId("explanation").scrollIntoView({ block: "nearest" });
     }
     if (hadFocus) offered[(chosen ?? 1) - 1]?.focus();
