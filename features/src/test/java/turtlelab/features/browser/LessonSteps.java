@@ -45,7 +45,7 @@ public final class LessonSteps {
             }
         }
         theLessonSays("The lesson is done.");
-        Screenshots.save(name, page());
+        Screenshots.save("lesson-" + name, page());
     }
 
     private void completeStep() {
