@@ -55,6 +55,11 @@ public final class NodeClient {
         return attempt(() -> get("/metrics?" + query).body());
     }
 
+    /** Prometheus text with all metrics. */
+    public NodeResult<String> metrics() {
+        return attempt(() -> get("/metrics").body());
+    }
+
     /** The v2 API's response for this key, which begins with a slash. */
     public NodeResult<JsonNode> v2(String key) {
         return attempt(() -> getJson("/v2/keys" + key));

@@ -47,7 +47,7 @@ final class FactCollector {
         put(LabFact.PID.key(node.name()), process.map(NodeProcess::pid));
         put(LabFact.VERSION.key(node.name()), status.map(NodeStatus::version));
         if (status.isPresent() && lesson.checks(CheckKeyword.METRIC)) {
-            var text = lab.client(node).metrics(List.of()).toOptional().orElse("");
+            var text = lab.client(node).metrics().toOptional().orElse("");
             lesson.values(CheckKeyword.METRIC)
                     .forEach(it -> put(LabFact.METRIC.key(node.name(), it), metric(text, it)));
         }
