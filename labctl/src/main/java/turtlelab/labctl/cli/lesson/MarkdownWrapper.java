@@ -98,10 +98,7 @@ record MarkdownWrapper(int width) {
         return rows.stream().map(row -> format.toString().formatted(row.toArray())).toList();
     }
 
-    /**
-     * Sanitizes after parsing, because an entity such as an escape character is a control
-     * character.
-     */
+    /** Sanitizes after parsing, because an HTML entity can stand for a control character. */
     private static String spans(Node parent) {
         var text = children(parent).stream().map(MarkdownWrapper::span);
         return Printable.line(text.collect(Collectors.joining()), " ");

@@ -39,7 +39,7 @@ record LessonFlagPolicy(LessonScope scope, String command) {
                     """
                     --advertise --discovery --dns-server --endpoint --endpoints
                     --initial-advertise-peer-urls --initial-cluster --listen --peer-urls --peers
-                    --seeds --server
+                    --seeds --server -C
                     """);
 
     static Set<String> words(String text) {
