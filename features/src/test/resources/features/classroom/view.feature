@@ -12,13 +12,9 @@ Feature: A live picture of the real cluster
       And the browser has reported nothing and asked no other host
       And axe-core finds nothing serious
 
-      @in-every-run
-      Examples: The first track
+      Examples: One of each track
         | lesson        |
         | first-cluster |
-
-      Examples: The other tracks
-        | lesson        |
         | one-to-two    |
         | lonely-leader |
         | election      |

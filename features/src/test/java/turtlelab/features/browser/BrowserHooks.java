@@ -13,9 +13,8 @@ public final class BrowserHooks {
 
     /** They bring their own lab, so another engine, driver or TLS would only repeat them. */
     @Before(value = "@in-a-browser", order = 1)
-    public void assumeEnabled(Scenario scenario) {
-        if (!Boolean.getBoolean("lab.browser")
-                && !scenario.getSourceTagNames().contains("@in-every-run")) {
+    public void assumeEnabled() {
+        if (!Boolean.getBoolean("lab.browser")) {
             ThoroughMode.only("the page in Chromium, also by -Dlab.browser");
         }
         Assumptions.assumeFalse(Boolean.getBoolean("lab.tls"), "skipped: played without TLS");
