@@ -6,6 +6,7 @@ import static turtlelab.features.browser.BrowserFixture.browserFixture;
 import io.cucumber.java.en.Then;
 import io.cucumber.java.en.When;
 import java.io.IOException;
+import turtlelab.classroom.lesson.MarkdownHtml;
 
 /** Steps for the lesson list, the lesson panel and the incident panel. */
 public final class LessonSteps {
@@ -96,6 +97,18 @@ public final class LessonSteps {
         page().press("Solve");
         page().press("Do it");
         assertSucceeds(ANSWER);
+    }
+
+    @When("she has step {int} solved")
+    public void solvesStep(int step) {
+        theLessonSays("Step " + step + " of");
+        solves();
+        theLessonSays("is done.");
+    }
+
+    @Then("a lesson's text {string} would be shown as {string}")
+    public void isRendered(String text, String html) {
+        assertThat(MarkdownHtml.of(text)).isEqualToIgnoringNewLines(html);
     }
 
     private static void assertSucceeds(String place) {

@@ -146,6 +146,8 @@ public record TimeController(LiveLab lab) {
 
     private <T> T call(Call<T> call) throws InterruptedException {
         try (var control = new RelayControlClient(lab.faultDaemon())) {
+            // The daemon waits only briefly for a first request, and a call may ask nodes first.
+            var _ = control.state();
             return call.on(control);
         } catch (IOException e) {
             if (Thread.interrupted()) {

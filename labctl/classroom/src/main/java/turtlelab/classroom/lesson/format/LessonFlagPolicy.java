@@ -33,6 +33,7 @@ record LessonFlagPolicy(LessonScope scope, String command) {
                     --stale --stale-for --swap-with-index --swap-with-value --tail --timeout
                     --token-ttl --total-timeout --ttl --user --wait --with-value --workload
                     --write-out -n -w
+                    --sin
                     """);
     private static final Set<String> ADDRESSES =
             words(
