@@ -62,11 +62,15 @@ public record ClusterRequests(LiveLab live, Optional<Login> login) {
      * @throws LabException if the lab has no such node
      */
     public NodeClient at(NodeSpec node) {
+        return at(node, live.driver().requestTimeout());
+    }
+
+    private NodeClient at(NodeSpec node, Duration timeout) {
         return new NodeClient(
                 new ClientConfig(
                         List.of(live.endpoint(live.lab().node(node.name()))),
                         ClientCredentials.of(live.tls(CertSubject.CLIENT_NO_CN), login),
-                        live.driver().requestTimeout(),
+                        timeout,
                         live::route));
     }
 
@@ -90,7 +94,7 @@ public record ClusterRequests(LiveLab live, Optional<Login> login) {
 
     /** Sends a request that must succeed to a healthy node, at most once. */
     public JsonNode callOnce(String path, Map<String, ?> body) {
-        return expect(at(healthyNode()).call(path, body, json -> json));
+        return expect(at(healthyNode(), TIMEOUT).call(path, body, json -> json));
     }
 
     /** Waits for a node that can serve a linearizable read. */
