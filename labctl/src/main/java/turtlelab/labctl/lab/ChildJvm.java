@@ -24,6 +24,7 @@ public final class ChildJvm {
                     "-XX:+ExitOnOutOfMemoryError",
                     "-Xlog:disable",
                     "-Djava.locale.providers=SPI",
+                    "-Dio.netty.jfr.enabled=false",
                     "--sun-misc-unsafe-memory-access=allow",
                     "--enable-native-access=ALL-UNNAMED");
 

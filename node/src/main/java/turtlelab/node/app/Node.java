@@ -24,12 +24,6 @@ import turtlelab.node.transport.http.PeerRoutes;
 public final class Node implements AutoCloseable {
     private static final Duration TRANSFER_TIMEOUT = Duration.ofMillis(700);
 
-    static {
-        // Netty would report each buffer to Java Flight Recorder, whose setup is an eighth of the
-        // startup work.
-        System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
-    }
-
     private final Replica replica;
     private final MemberService members;
     private final RaftInspector inspector;

@@ -14,7 +14,9 @@ import java.util.concurrent.TimeUnit;
  * stop.
  */
 public final class EventLoops extends MultiThreadIoEventLoopGroup {
-    private static final int THREADS = 2;
+    /** With few CPUs, a second loop only makes batches smaller and wake-ups more frequent. */
+    private static final int THREADS = Runtime.getRuntime().availableProcessors() > 2 ? 2 : 1;
+
     private static final int STOP_MILLIS = 150;
 
     /**

@@ -68,7 +68,8 @@ public record ReplicaSettings(
 
     /** The request timeout for an election timeout, as in etcd. */
     public static Duration requestTimeout(Duration electionTimeout) {
-        return Duration.ofSeconds(5).plus(electionTimeout.multipliedBy(2));
+        // Runs for every proposal, and multipliedBy goes through BigDecimal.
+        return electionTimeout.plus(electionTimeout).plusSeconds(5);
     }
 
     /** As in etcd, a small {@code --max-request-bytes} does not narrow the v2 API. */

@@ -14,6 +14,8 @@ record PeerFrame(Kind kind, ByteBuf content) {
         PING(3),
         PONG(4);
 
+        private static final Kind[] ALL = values();
+
         private final int code;
 
         Kind(int code) {
@@ -25,7 +27,7 @@ record PeerFrame(Kind kind, ByteBuf content) {
         }
 
         static Kind of(int code) {
-            for (var kind : values()) {
+            for (var kind : ALL) {
                 if (kind.code == code) {
                     return kind;
                 }

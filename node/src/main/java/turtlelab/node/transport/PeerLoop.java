@@ -3,6 +3,7 @@ package turtlelab.node.transport;
 import io.netty.channel.EventLoop;
 import io.netty.channel.ManualIoEventLoop;
 import io.netty.channel.nio.NioIoHandler;
+import io.netty.util.concurrent.FastThreadLocalThread;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -24,7 +25,9 @@ final class PeerLoop implements EngineThread {
     private final Thread thread;
 
     private PeerLoop() {
-        this.thread = Thread.ofPlatform().name("raft").daemon(true).unstarted(this::run);
+        // Netty caches and recycles buffers only on threads of its own type.
+        this.thread = new FastThreadLocalThread(this::run, "raft");
+        thread.setDaemon(true);
         this.loop = new ManualIoEventLoop(thread, NioIoHandler.newFactory());
     }
 

@@ -9,6 +9,8 @@ import turtlelab.node.consensus.RaftMessage;
  * size limits are left to the transport.
  */
 public final class MessageCodec {
+    private static final MessageType[] TYPES = MessageType.values();
+
     private MessageCodec() {}
 
     /** The message in a buffer of its own, ready to be read. */
@@ -27,7 +29,7 @@ public final class MessageCodec {
      */
     public static RaftMessage decode(ByteBuffer bytes) throws MalformedMessageException {
         var in = new WireReader(bytes);
-        var type = in.oneOf(MessageType.values());
+        var type = in.oneOf(TYPES);
         var header = new MessageDecoder.Header(in.member(), in.member(), in.count());
         var message = MessageDecoder.body(type, header, in);
         in.end();

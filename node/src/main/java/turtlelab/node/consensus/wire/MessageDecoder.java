@@ -19,6 +19,7 @@ import turtlelab.node.consensus.RaftSnapshotMeta;
 final class MessageDecoder {
     private static final int MIN_ENTRY_BYTES = Long.BYTES + Byte.BYTES + Integer.BYTES;
     private static final int MIN_PEER_BYTES = Long.BYTES + Byte.BYTES + Integer.BYTES;
+    private static final EntryKind[] ENTRY_KINDS = EntryKind.values();
 
     private MessageDecoder() {}
 
@@ -71,7 +72,7 @@ final class MessageDecoder {
         var entries = new ArrayList<RaftEntry>(size);
         for (int i = 1; i <= size; i++) {
             var term = in.count();
-            var kind = in.oneOf(EntryKind.values());
+            var kind = in.oneOf(ENTRY_KINDS);
             entries.add(new RaftEntry(previous.index() + i, term, kind, in.bytes()));
         }
         if (previous.index() > Long.MAX_VALUE - size) {

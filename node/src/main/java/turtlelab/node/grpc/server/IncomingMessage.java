@@ -41,11 +41,17 @@ sealed interface IncomingMessage<Q extends Message> {
     /** A marshaller that parses messages of one type. */
     record RequestMarshaller<Q extends Message>(Q prototype)
             implements MethodDescriptor.Marshaller<IncomingMessage<Q>> {
+        private static final int MIN_BUFFER_BYTES = 64;
+        private static final int MAX_BUFFER_BYTES = 4096;
+
         @Override
         @SuppressWarnings("unchecked") // A parser returns its prototype's type.
         public IncomingMessage<Q> parse(InputStream stream) {
             try {
-                var input = CodedInputStream.newInstance(stream);
+                // Most requests are far smaller than protobuf's default buffer.
+                int bufferBytes =
+                        Math.clamp(stream.available(), MIN_BUFFER_BYTES, MAX_BUFFER_BYTES);
+                var input = CodedInputStream.newInstance(stream, bufferBytes);
                 input.setRecursionLimit(MAX_DEPTH);
                 var message = (Q) prototype.getParserForType().parseFrom(input);
                 input.checkLastTagWas(0);

@@ -30,7 +30,7 @@ import turtlelab.node.listener.admission.RequestBudget;
 import turtlelab.node.replica.Replica;
 
 /**
- * The gRPC server of the client port: grpc-netty on two event loops, fed by the connection
+ * The gRPC server of the client port: grpc-netty on {@link EventLoops}, fed by the connection
  * multiplexer. Requests run on the event loops, since none of them ever blocks.
  */
 public final class RpcServer implements AutoCloseable {

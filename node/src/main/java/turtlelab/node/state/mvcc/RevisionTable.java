@@ -46,7 +46,7 @@ final class RevisionTable {
 
     /** The packed revision of an entry of the table. */
     static long packed(Bytes tableKey, Bytes stored) {
-        return tableKey.asByteBuffer().getLong() << 1 | (stored.at(0) == DELETION ? 1 : 0);
+        return ByteBuffer.wrap(tableKey.raw()).getLong() << 1 | (stored.at(0) == DELETION ? 1 : 0);
     }
 
     void appendPut(long packed, KeyValue keyValue) {
