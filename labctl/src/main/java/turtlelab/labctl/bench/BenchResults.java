@@ -3,7 +3,6 @@ package turtlelab.labctl.bench;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -33,20 +32,25 @@ public final class BenchResults {
         }
     }
 
-    private record Row(Unit unit, Map<Engine, List<LoadResult>> runs) {}
+    /** The runs are by engine or client, in the order in which they were first added. */
+    private record Row(Unit unit, Map<String, List<LoadResult>> runs) {}
 
     private final Map<String, Row> rows = new LinkedHashMap<>();
 
     void add(String name, Engine engine, LoadResult result) {
-        add(name, engine, Unit.PER_SECOND, result);
+        add(name, engine.id(), Unit.PER_SECOND, result);
     }
 
     void add(String name, Engine engine, Unit unit, double value) {
+        add(name, engine.id(), unit, value);
+    }
+
+    void add(String name, String engine, Unit unit, double value) {
         add(name, engine, unit, new LoadResult(value, 0, 0, 0));
     }
 
-    private void add(String name, Engine engine, Unit unit, LoadResult result) {
-        rows.computeIfAbsent(name, _ -> new Row(unit, new EnumMap<>(Engine.class)))
+    private void add(String name, String engine, Unit unit, LoadResult result) {
+        rows.computeIfAbsent(name, _ -> new Row(unit, new LinkedHashMap<>()))
                 .runs()
                 .computeIfAbsent(engine, _ -> new ArrayList<>())
                 .add(result);
@@ -63,18 +67,20 @@ public final class BenchResults {
         return table.lines(width);
     }
 
-    private static String[] cells(String name, Row row, Engine engine) {
+    private static String[] cells(String name, Row row, String engine) {
         var runs = row.runs().getOrDefault(engine, List.of());
         boolean timed = row.unit() == Unit.PER_SECOND;
         return new String[] {
             name,
-            engine.id(),
+            engine,
             String.format(Locale.ROOT, "%.0f", value(row, runs)),
             row.unit().symbol,
             timed ? millis(median(runs, LoadResult::p50Nanos)) : "",
             timed ? millis(median(runs, LoadResult::p99Nanos)) : "",
             timed ? String.valueOf(runs.stream().mapToLong(LoadResult::errors).sum()) : "",
-            hasRatio(row) ? String.format(Locale.ROOT, "%.2f", ratio(row, engine)) : "",
+            hasRatio(row) && row.runs().size() > 1
+                    ? String.format(Locale.ROOT, "%.2f", ratio(row, engine))
+                    : "",
         };
     }
 
@@ -88,7 +94,7 @@ public final class BenchResults {
         return row.unit() != Unit.TIMES;
     }
 
-    private static double ratio(Row row, Engine engine) {
+    private static double ratio(Row row, String engine) {
         var base = row.runs().values().stream().toList().getLast();
         var runs = row.runs().getOrDefault(engine, List.of());
         return median(runs, LoadResult::perSecond) / median(base, LoadResult::perSecond);
@@ -103,10 +109,10 @@ public final class BenchResults {
         return Json.pretty(array);
     }
 
-    private static void fill(ObjectNode json, String name, Row row, Engine engine) {
+    private static void fill(ObjectNode json, String name, Row row, String engine) {
         var runs = row.runs().getOrDefault(engine, List.of());
         json.put("load", name);
-        json.put("engine", engine.id());
+        json.put("engine", engine);
         json.put("unit", row.unit().symbol);
         json.put("median", value(row, runs));
         json.put("p50Nanos", median(runs, LoadResult::p50Nanos));

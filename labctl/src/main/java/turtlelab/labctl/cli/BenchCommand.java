@@ -1,5 +1,6 @@
 package turtlelab.labctl.cli;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -11,11 +12,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.bench.BenchResults;
 import turtlelab.labctl.bench.ColdBench;
+import turtlelab.labctl.bench.CommandBench;
 import turtlelab.labctl.bench.WarmBench;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lab.Engine;
+import turtlelab.labctl.lab.ProgramLocator;
+import turtlelab.labctl.render.ProgressReporter;
 
 /** {@code labctl bench}. */
 @Command(
@@ -29,6 +34,7 @@ import turtlelab.labctl.lab.Engine;
         footer = {
             "%nExamples:",
             "  labctl bench",
+            "  labctl bench --commands --rounds 9",
             "  labctl bench --cold --busy 8",
             "  labctl bench --engines turtled --rounds 1 --seconds 2",
             "  labctl bench --only 'put, 1 client' --only failover",
@@ -68,7 +74,9 @@ final class BenchCommand implements Callable<Integer> {
             names = "--seconds",
             paramLabel = "N",
             defaultValue = "3",
-            description = "How long each load runs, except with --cold (${DEFAULT-VALUE}).")
+            description =
+                    "How long each load runs, except with --cold and --commands"
+                            + " (${DEFAULT-VALUE}).")
     private int seconds;
 
     @Option(
@@ -99,6 +107,12 @@ final class BenchCommand implements Callable<Integer> {
     private boolean cold;
 
     @Option(
+            names = "--commands",
+            description =
+                    "Measure how long ctl, status, fault and lesson check take, beside etcdctl.")
+    private boolean commands;
+
+    @Option(
             names = "--busy",
             paramLabel = "N",
             description = "Run this many CPU-bound processes meanwhile, up to 64.")
@@ -113,7 +127,7 @@ final class BenchCommand implements Callable<Integer> {
     @ParentCommand private @Nullable Labctl labctl;
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws InterruptedException, IOException {
         if (labctl == null) {
             throw new IllegalStateException("used outside of a command line");
         }
@@ -126,10 +140,7 @@ final class BenchCommand implements Callable<Integer> {
         check(plan);
         session.requireFullSpeed();
         try (var progress = session.terminal().progress(session.streams())) {
-            var results =
-                    cold
-                            ? new ColdBench(plan, progress).run()
-                            : new WarmBench(plan, progress).run();
+            var results = run(plan, session.context().programLocator(), progress);
             var out = session.streams().out();
             if (json) {
                 out.println(results.json());
@@ -140,11 +151,26 @@ final class BenchCommand implements Callable<Integer> {
         return ExitCodes.OK;
     }
 
+    private BenchResults run(
+            WarmBench.Plan plan, ProgramLocator programs, ProgressReporter progress)
+            throws InterruptedException, IOException {
+        if (commands) {
+            return new CommandBench(plan, programs, progress).run();
+        }
+        return cold ? new ColdBench(plan, progress).run() : new WarmBench(plan, progress).run();
+    }
+
     private void check(WarmBench.Plan plan) {
         OptionValues.atLeast(1, "--rounds", rounds);
         OptionValues.atLeast(1, "--seconds", seconds);
         if (busy < 0 || busy > MAX_BUSY) {
             throw OptionValues.invalid("--busy %d: use 0 to %d".formatted(busy, MAX_BUSY));
+        }
+        boolean hasLoadOptions = cold || tls || !only.isEmpty() || plan.fill() > 0 || watches > 0;
+        if (commands && (hasLoadOptions || !engines.contains(Engine.TURTLED))) {
+            throw OptionValues.invalid(
+                    "--commands measures a default lab of turtled: leave out --engines, --cold,"
+                            + " --tls, --only, --fill and --watches");
         }
         if (cold && (plan.fill() > 0 || watches > 0)) {
             throw OptionValues.invalid(

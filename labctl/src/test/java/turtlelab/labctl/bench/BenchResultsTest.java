@@ -24,6 +24,14 @@ class BenchResultsTest {
     }
 
     @Test
+    void theRatioIsToTheEngineThatWasNamedLast() {
+        results.add("restart", Engine.ETCD, BenchResults.Unit.MILLISECONDS, 100);
+        results.add("restart", Engine.TURTLED, BenchResults.Unit.MILLISECONDS, 400);
+        assertThat(results.table(200).stream().map(line -> line.replaceAll(" +", " ")))
+                .endsWith("restart etcd 100 ms 0.25", "restart turtled 400 ms 1.00");
+    }
+
+    @Test
     void oneElectionInThreeRoundsIsShownAndHasNoRatio() {
         for (int elections : new int[] {0, 1, 0}) {
             results.add("elections", Engine.TURTLED, BenchResults.Unit.TIMES, elections);

@@ -1,0 +1,32 @@
+package turtlelab.features;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import turtlelab.features.fixture.CommandLineLab;
+
+/** {@code labctl bench --commands} through its launcher. */
+class CommandBenchIT {
+    @Test
+    void itTimesEveryCommandAndLeavesTheUsersLabAlone(@TempDir Path folder) throws Exception {
+        try (var lab = new CommandLineLab(folder, "127.50.1")) {
+            lab.script("labctl up --nodes 1");
+
+            var table =
+                    lab.script(
+                            "ETCDCTL_ENDPOINTS=127.50.1.2:2379 labctl bench --commands --rounds 1");
+
+            for (var row :
+                    new String[] {
+                        "ctl put", "ctl put: JVM start", "status", "fault add", "lesson check"
+                    }) {
+                assertThat(table).containsPattern("(?m)^" + row + " +labctl +[1-9]\\d* +ms");
+            }
+            assertThat(lab.script("labctl ctl get key --write-out json"))
+                    .contains("\"revision\":1,");
+            assertThat(folder.resolve(".lab-lessons")).doesNotExist();
+        }
+    }
+}
