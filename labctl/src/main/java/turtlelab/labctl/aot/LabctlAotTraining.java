@@ -12,12 +12,18 @@ import java.util.Optional;
 import turtlelab.classroom.web.PageServer;
 import turtlelab.common.client.ClientConfig;
 import turtlelab.common.client.ClientCredentials;
+import turtlelab.common.client.grpc.GrpcChannels;
 import turtlelab.common.http.SimpleHttp;
 import turtlelab.common.tls.Tls;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.labctl.cli.Labctl;
+import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.client.NodeResult;
+import turtlelab.labctl.lab.LabFile;
+import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lesson.LessonTraining;
 
 /**
  * The training run that executes the most common commands in a temporary folder. The classes it
@@ -26,12 +32,24 @@ import turtlelab.labctl.client.NodeResult;
  */
 public final class LabctlAotTraining {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final String STUB_LAB =
+            """
+            ports: {client: %d}
+            nodes: [{name: turtle1, local: 127.0.0.1, vm: 127.0.0.1}]
+            """;
 
     private final Labctl labctl;
 
     private LabctlAotTraining(Path folder) {
         // None of the user's variables: they may name a seat, a real cluster or a login.
-        var environment = Map.of("HOME", folder.toString(), "PATH", "/usr/bin:/bin");
+        var environment =
+                Map.of(
+                        "HOME",
+                        folder.toString(),
+                        "PATH",
+                        "/usr/bin:/bin",
+                        "LAB_ROSTER",
+                        folder.toString());
         labctl = new Labctl(Labctl.session(environment, folder));
     }
 
@@ -52,12 +70,15 @@ public final class LabctlAotTraining {
 
     /** Runs the commands in this folder. */
     public static void train(Path folder) throws IOException, InterruptedException {
+        GrpcChannels.preload();
+        LabFolder.preload();
         var training = new LabctlAotTraining(folder);
         training.run("init", "config turtle1", "help up", "certs create", "certs show");
         training.run("view --no-open --port 0 --for 300ms");
         fetchPage();
         training.trainV3();
         training.trainHttp(folder);
+        new LabctlAotTraining(folder.resolve("stub")).trainLab(folder.resolve("stub"));
     }
 
     private static void fetchPage() throws IOException {
@@ -83,6 +104,20 @@ public final class LabctlAotTraining {
         }
     }
 
+    /** Runs the commands that inspect a lab, whose only node is a stub. */
+    private void trainLab(Path folder) throws IOException, InterruptedException {
+        try (var node = HttpStubServer.plain()) {
+            var file = Files.createDirectories(folder).resolve(LabFile.NAME);
+            Files.writeString(file, STUB_LAB.formatted(node.socket().getLocalPort()));
+            var lab = LiveLab.on(LabFile.read(file), LabFolder.beside(file));
+            lab.folder().record(lab.lab());
+            LessonTraining.begin(lab, labctl.session().context().programLocator());
+            expect(ExitCodes.UNHEALTHY, "status"); // the node has no process
+            run("fault list", "lesson show", "ctl version");
+            expect(ExitCodes.CHECK_FAILED, "lesson check");
+        }
+    }
+
     /** Sends the requests that `up` and `status` send to a node. */
     private static void probe(String url, Tls tls) throws IOException {
         var node =
@@ -98,10 +133,14 @@ public final class LabctlAotTraining {
 
     private void run(String... lines) throws IOException {
         for (var line : lines) {
-            int exit = labctl.run(line.split(" ", -1));
-            if (exit != 0) {
-                throw new IOException("`labctl %s` exited with status %d".formatted(line, exit));
-            }
+            expect(ExitCodes.OK, line);
+        }
+    }
+
+    private void expect(int expected, String line) throws IOException {
+        int exit = labctl.run(line.split(" ", -1));
+        if (exit != expected) {
+            throw new IOException("`labctl %s` exited with status %d".formatted(line, exit));
         }
     }
 }

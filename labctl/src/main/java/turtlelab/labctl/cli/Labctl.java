@@ -10,6 +10,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.StdStreams;
+import turtlelab.common.client.grpc.GrpcChannels;
 import turtlelab.common.discovery.dns.NameServerOverride;
 import turtlelab.common.tls.TlsFiles;
 import turtlelab.drivers.Drivers;
@@ -25,6 +26,7 @@ import turtlelab.labctl.cli.support.CommandInvoker;
 import turtlelab.labctl.cli.support.ErrorPrinter;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.lab.registry.LabRegistry;
@@ -69,7 +71,14 @@ public final class Labctl implements CliSession.Source, CommandInvoker {
     public static void main(String... args) {
         NameServerOverride.disableCache();
         useOwnNameServer(System.getenv().getOrDefault(NAME_SERVER, ""));
-        useInvokedName(isEtcdctl() || isCtl(args));
+        boolean isClient = isEtcdctl() || isCtl(args);
+        useInvokedName(isClient);
+        // Initializing libraries is most of a short command. A second CPU starts with the one that
+        // this thread needs last.
+        Thread.ofPlatform()
+                .daemon()
+                .name("preload")
+                .start(isClient ? GrpcChannels::preload : LabFolder::preload);
         System.exit(new Labctl(session(System.getenv(), Path.of("").toAbsolutePath())).run(args));
     }
 
@@ -103,8 +112,7 @@ public final class Labctl implements CliSession.Source, CommandInvoker {
     }
 
     private static ProgramName invokedName() {
-        return ProgramName.of(
-                System.getProperty("labctl.called", "labctl"), LabctlCommands.names());
+        return ProgramName.of(System.getProperty("labctl.called", "labctl"), LabctlCommands::names);
     }
 
     private static boolean isEtcdctl() {

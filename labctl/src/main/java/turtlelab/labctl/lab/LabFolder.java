@@ -8,6 +8,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import turtlelab.common.base.Json;
 import turtlelab.common.text.AtomicFile;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LabException;
@@ -40,6 +41,12 @@ public final class LabFolder {
     public static LabFolder beside(Path labFile, Optional<Seat> seat) {
         var name = seat.map(it -> SEAT_PREFIX + it).orElse(NAME);
         return new LabFolder(labFile.toAbsolutePath().resolveSibling(name));
+    }
+
+    /** Builds the reader of a lab's record ahead of its first use. */
+    public static void preload() {
+        var _ = JSON.readerFor(Lab.class);
+        var _ = Json.read("{}");
     }
 
     /** The seat whose folder this is. */

@@ -2,18 +2,18 @@ package turtlelab.labctl.render;
 
 import java.io.PrintStream;
 import java.util.Collection;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The name by which labctl was invoked: {@code labctl} if it is on the PATH, else the typed path.
  * Messages use {@code labctl}; on output, suggested commands get the name that works here.
  *
  * @param called the name, quoted if a shell needs it
- * @param hint matches labctl before a subcommand, except at the start of a line, where it is the
- *     message prefix
+ * @param commands the subcommands that mark a preceding labctl as a suggested command; listed only
+ *     when a text may have one, since that takes a noticeable part of a short command
  */
-public record ProgramName(String called, Pattern hint) {
+public record ProgramName(String called, Supplier<? extends Collection<String>> commands) {
 
     private static final String PLAIN = "labctl";
 
@@ -21,16 +21,9 @@ public record ProgramName(String called, Pattern hint) {
      * Creates the name to use in suggested commands.
      *
      * @param typed how the launcher was invoked
-     * @param commands the subcommands that mark a preceding labctl as a suggested command
      */
-    public static ProgramName of(String typed, Collection<String> commands) {
-        if (typed.equals(PLAIN)) {
-            return new ProgramName(PLAIN, Pattern.compile(PLAIN));
-        }
-        var usage = "(?<=Usage: |Usage: \033\\[1m)labctl";
-        var command = "(?<![\\w./~\n-])(?<!^)labctl(?= (?:--|(?:%s)\\b))";
-        var hint = usage + "|" + command.formatted(String.join("|", commands));
-        return new ProgramName(shellQuoted(typed), Pattern.compile(hint));
+    public static ProgramName of(String typed, Supplier<? extends Collection<String>> commands) {
+        return new ProgramName(shellQuoted(typed), commands);
     }
 
     /** Quotes the path; falls back to the plain name if a shell or JSON would need escapes. */
@@ -43,7 +36,14 @@ public record ProgramName(String called, Pattern hint) {
 
     /** The text with this name in its hints. */
     public String applyTo(String text) {
-        return hint.matcher(text).replaceAll(Matcher.quoteReplacement(called));
+        if (!text.contains(PLAIN)) {
+            return text;
+        }
+        var usage = "(?<=Usage: |Usage: \033\\[1m)labctl";
+        // At the start of a line, labctl is the prefix of a message.
+        var command = "(?<![\\w./~\n-])(?<!^)labctl(?= (?:--|(?:%s)\\b))";
+        var hint = usage + "|" + command.formatted(String.join("|", commands.get()));
+        return text.replaceAll(hint, Matcher.quoteReplacement(called));
     }
 
     /** The number of columns that this name adds to a line with a hint. */

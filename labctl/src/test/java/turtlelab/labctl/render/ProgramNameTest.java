@@ -33,27 +33,27 @@ class ProgramNameTest {
                 "/usr/bin/labctl up|/usr/bin/labctl up",
             })
     void hintsNameLabctlAsItWasCalled(String text, String expected) {
-        ProgramName.of("x/labctl", COMMANDS).wrap(plain).println(text);
+        ProgramName.of("x/labctl", () -> COMMANDS).wrap(plain).println(text);
         assertThat(bytes.toString(UTF_8)).isEqualTo(expected + System.lineSeparator());
     }
 
     @Test
     void aColouredUsageIsRenamedToo() {
-        var name = ProgramName.of("x/labctl", COMMANDS);
+        var name = ProgramName.of("x/labctl", () -> COMMANDS);
         assertThat(name.applyTo("Usage: \033[1mlabctl up\033[0m [-h]")).contains("1mx/labctl up");
     }
 
     @Test
     void aPathThatAShellWouldSplitIsQuoted() {
-        assertThat(ProgramName.of("/my lab/labctl", COMMANDS).applyTo("try `labctl status`"))
+        assertThat(ProgramName.of("/my lab/labctl", () -> COMMANDS).applyTo("try `labctl status`"))
                 .isEqualTo("try `'/my lab/labctl' status`");
-        assertThat(ProgramName.of("/it's/labctl", COMMANDS).applyTo("try `labctl status`"))
+        assertThat(ProgramName.of("/it's/labctl", () -> COMMANDS).applyTo("try `labctl status`"))
                 .isEqualTo("try `labctl status`");
     }
 
     @Test
     void rawBytesAreNotChanged() {
-        ProgramName.of("x/labctl", COMMANDS)
+        ProgramName.of("x/labctl", () -> COMMANDS)
                 .wrap(plain)
                 .writeBytes("a `labctl up`".getBytes(UTF_8));
         assertThat(bytes.toString(UTF_8)).isEqualTo("a `labctl up`");
@@ -61,12 +61,12 @@ class ProgramNameTest {
 
     @Test
     void onThePathNothingChanges() {
-        assertThat(ProgramName.of("labctl", COMMANDS).wrap(plain)).isSameAs(plain);
+        assertThat(ProgramName.of("labctl", () -> COMMANDS).wrap(plain)).isSameAs(plain);
     }
 
     @Test
     void aWriterPassesOnWholeStrings() {
-        PrintStreamWriter.on(ProgramName.of("x/labctl", COMMANDS).wrap(plain))
+        PrintStreamWriter.on(ProgramName.of("x/labctl", () -> COMMANDS).wrap(plain))
                 .println("see `labctl help up`");
         assertThat(bytes.toString(UTF_8)).isEqualTo("see `x/labctl help up`\n");
     }

@@ -12,6 +12,10 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.TlsChannelCredentials;
 import io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.DefaultChannelId;
+import io.netty.handler.codec.http2.DefaultHttp2FrameReader;
+import io.netty.handler.codec.http2.DefaultHttp2FrameWriter;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.List;
@@ -32,6 +36,15 @@ public final class GrpcChannels {
     }
 
     private GrpcChannels() {}
+
+    /** Initializes gRPC and Netty ahead of the first call. Connects to nothing. */
+    public static void preload() {
+        var unused = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        tcpChannel(unused, InsecureChannelCredentials.create()).build().shutdownNow();
+        var _ = DefaultChannelId.newInstance();
+        var _ = new DefaultHttp2FrameReader();
+        var _ = new DefaultHttp2FrameWriter();
+    }
 
     /** Starts a channel to {@code host:port}, a URL or a Unix socket. */
     public static NettyChannelBuilder to(String endpoint, ClientCredentials client) {

@@ -26,11 +26,16 @@ import turtlelab.labctl.lab.Seat;
  * @param shared a directory where every user may create files and remove only their own
  */
 public record LabRegistry(Path shared) {
-    private static final JsonMapper JSON = new JsonMapper();
+
     private static final String PREFIX = "turtlelab-";
     private static final String SUFFIX = ".card";
     private static final int MAX_FILE_BYTES = 8192;
     private static final int MAX_FILES = 1000;
+
+    /** Initialized on first use: every command has a registry, but not all read it. */
+    private static final class Mapper {
+        static final JsonMapper JSON = new JsonMapper();
+    }
 
     /** A descriptor with its owner and file. */
     public record Entry(LabDescriptor descriptor, String user, Path file) {
@@ -103,7 +108,7 @@ public record LabRegistry(Path shared) {
     private void write(LabDescriptor descriptor) {
         try {
             var file = Files.createTempFile(shared, PREFIX, SUFFIX);
-            JSON.writeValue(file.toFile(), descriptor);
+            Mapper.JSON.writeValue(file.toFile(), descriptor);
             Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
         } catch (IOException _) {
             return; // the next command tries again
@@ -126,7 +131,8 @@ public record LabRegistry(Path shared) {
         try (var bytes = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
             var user = Files.getOwner(file).getName();
             return Optional.ofNullable(
-                            JSON.readValue(bytes.readNBytes(MAX_FILE_BYTES), LabDescriptor.class))
+                            Mapper.JSON.readValue(
+                                    bytes.readNBytes(MAX_FILE_BYTES), LabDescriptor.class))
                     .filter(descriptor -> Path.of(descriptor.state()).isAbsolute())
                     .map(descriptor -> new Entry(descriptor, user, file));
         } catch (IOException | InvalidPathException _) { // partly written, or not a descriptor
