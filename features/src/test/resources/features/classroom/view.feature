@@ -1,8 +1,8 @@
 @in-a-browser @only-local @only-turtled
-Feature: A live picture of the real cluster
+Feature: The live view of a cluster
   A learner sees in her browser what the turtles do, and breaks and heals them from there.
 
-  Rule: A lesson is taken beside the picture
+  Rule: Lessons run in the view
 
     @uses-up-its-lab
     Scenario Outline: The lesson <lesson> is completed in the page
@@ -20,7 +20,7 @@ Feature: A live picture of the real cluster
         | election      |
         | quota         |
 
-    Scenario: A newcomer gets a hint and a solution, and begins anew
+    Scenario: A newcomer gets a hint and a solution, and restarts the lesson
       Given no lab is up, and the view is open in a browser
       When somebody types "labctl up --nodes 1"
       And somebody types "labctl ctl put mine precious"
@@ -109,7 +109,7 @@ Feature: A live picture of the real cluster
       And axe-core finds nothing serious
       And the page is pictured as "projector"
 
-  Rule: Every deed is foretold, and what follows is seen
+  Rule: Every action has a preview, and its effect is shown
 
     Scenario: The leader is killed by a button
       Given a lab of 5 turtles is shown in a browser
@@ -142,7 +142,7 @@ Feature: A live picture of the real cluster
       Then 0 links are shown as cut
       And the page shows 5 healthy turtles, one of which leads
 
-    Scenario: A follower is hindered, healed and made the leader
+    Scenario: A follower gets faults, is healed and becomes the leader
       Given a lab of 5 turtles is shown in a browser
       When she chooses a follower
       Then "Pause" makes it "paused"
@@ -158,7 +158,7 @@ Feature: A live picture of the real cluster
       And the page shows 5 healthy turtles, one of which leads
       And the browser has reported nothing and asked no other host
 
-  Rule: Time can stand, and go on message by message
+  Rule: Time can be paused and stepped message by message
 
     Scenario: An election is followed by hand
       Given a lab of 5 turtles is shown in a browser
@@ -178,7 +178,7 @@ Feature: A live picture of the real cluster
       Then the page shows 5 healthy turtles, one of which leads
       And the browser has reported nothing and asked no other host
 
-  Rule: What users write stays text, and the page stays at home
+  Rule: What users write stays text, and the page contacts no other host
 
     Scenario: Keys have markup in them
       Given a lab of 5 turtles is shown in a browser
@@ -192,9 +192,9 @@ Feature: A live picture of the real cluster
       And all files of the page together have less than 300 kB
       And the browser has reported nothing and asked no other host
 
-  Rule: The picture finds its way back
+  Rule: The view reconnects
 
-    Scenario: labctl view is started anew
+    Scenario: labctl view is restarted
       Given a lab of 5 turtles is shown in a browser
       When labctl view ends
       Then the page turns grey and says since when it has no news
@@ -205,7 +205,7 @@ Feature: A live picture of the real cluster
       And the latest keys show "meanwhile much"
       And the page shows 5 healthy turtles, one of which leads
 
-  Rule: Members come and go
+  Rule: Membership changes are shown
 
     @uses-up-its-lab
     Scenario: One turtle is removed, and another is added

@@ -15,7 +15,7 @@ Feature: Hosts make a cluster of themselves
       When the operator asks for 3 members
       Then within 60 seconds 3 hosts are members
 
-  Rule: A size that makes no sense changes nothing
+  Rule: An invalid size changes nothing
 
     Scenario: The size that used to be cut down to three
       Given 4 hosts that volunteer for a cluster of 3
@@ -23,7 +23,7 @@ Feature: Hosts make a cluster of themselves
       Then within 10 seconds the operator is told that "65539 members are not possible"
       And 3 hosts are members
 
-  Rule: Whoever dies is replaced by whoever waits
+  Rule: A waiting host replaces a failed member
 
     @uses-up-its-hosts
     Scenario: The host that leads is killed

@@ -25,7 +25,7 @@ Feature: A cluster finds itself in DNS
       Then the creation fails: "DNS is not ready after 2 s"
       And the domain is empty
 
-  Rule: Whoever starts early founds a cluster of its own
+  Rule: A node that starts early bootstraps a separate cluster
 
     Scenario: Nodes are published and started one by one
       Given a name server for the lab's domain

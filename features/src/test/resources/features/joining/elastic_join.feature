@@ -3,7 +3,7 @@ Feature: A node makes its own place in a cluster
   the members, makes the entry it needs, and never puts the quorum at risk; what it prints starts
   our node and the real etcd alike.
 
-  Rule: Whoever knows the discovery URL needs to know nothing else
+  Rule: The discovery URL is enough to join
 
     Scenario: Three meet at a discovery service, and a fourth comes when there is room
       Given 3 turtles that were started with a discovery URL and nothing else
@@ -13,7 +13,7 @@ Feature: A node makes its own place in a cluster
       When one more knocks there by the strategy "add", with room for 5
       Then they are one cluster of 4, and 4 are registered
 
-  Rule: A wiped node takes the place of its former self
+  Rule: A wiped node replaces its old member
 
     Scenario: turtle2 comes back with an empty disk
       Given a healthy lab of 3 turtles
@@ -24,15 +24,15 @@ Feature: A node makes its own place in a cluster
       And within 5 seconds Ada reads "colour" = "red" at turtle2
       And the cluster has 3 voting members
 
-  Rule: A full cluster takes nobody in, and a dead member's place only when it is dead
+  Rule: A full cluster admits a node only in place of a failed member
 
-    Scenario: A fourth turtle knocks at a cluster of three
+    Scenario: A fourth turtle tries to join a cluster of three
       Given a healthy lab of 3 turtles
       When turtle4 tries to join a cluster of at most 3 by the strategy "replace"
       Then joining is refused: "full cluster and no dead member"
       And the cluster has 3 voting members
 
-  Rule: Whoever cannot be helped is told, and nothing is changed
+  Rule: A join that cannot succeed fails with the reason and changes nothing
 
     Scenario: The quorum is lost
       Given a healthy lab of 3 turtles

@@ -147,7 +147,7 @@ public final class DiscoveryClient {
                         what,
                         service,
                         pause.toSeconds());
-                LOG.debug("the reason was", e);
+                LOG.debug("the discovery request failed", e);
                 clock.pause(pause);
             }
         }

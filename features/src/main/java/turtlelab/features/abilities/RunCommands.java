@@ -11,8 +11,8 @@ import net.serenitybdd.screenplay.Ability;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.HasTeardown;
 import turtlelab.drivers.exec.ShellCommand;
-import turtlelab.features.lab.LabSlot;
 import turtlelab.features.lab.RunSettings;
+import turtlelab.features.lab.ScenarioLabHolder;
 import turtlelab.features.process.ProcessGroup;
 import turtlelab.labctl.lab.ProgramLocator;
 
@@ -20,14 +20,14 @@ import turtlelab.labctl.lab.ProgramLocator;
 public final class RunCommands implements Ability, HasTeardown {
     private static final int MAX_PROCESSES = 64;
 
-    private final LabSlot slot;
+    private final ScenarioLabHolder holder;
     private final Path featureFolder;
     private final Map<String, String> scripts = new HashMap<>();
     private final Map<String, ProcessGroup> background = new LinkedHashMap<>();
     private Optional<ProcessGroup> last = Optional.empty();
 
-    public RunCommands(LabSlot slot, Path featureFolder) {
-        this.slot = slot;
+    public RunCommands(ScenarioLabHolder holder, Path featureFolder) {
+        this.holder = holder;
         this.featureFolder = featureFolder;
     }
 
@@ -89,10 +89,10 @@ public final class RunCommands implements Ability, HasTeardown {
     }
 
     private ProcessGroup launch(String script) {
-        slot.lab().preventReuse(); // it may change anything
+        holder.lab().preventReuse(); // it may change anything
         var session = RunSettings.current().session();
         var environment = ProcessGroup.withoutClusterVariables(session.environment());
-        environment.putAll(slot.lab().variables());
+        environment.putAll(holder.lab().variables());
         environment.put("FEATURE_DIR", featureFolder.toString());
         // Last, so that a real etcdctl is preferred.
         ProgramLocator.launchers()

@@ -2,16 +2,16 @@ package turtlelab.features.abilities;
 
 import net.serenitybdd.screenplay.Ability;
 import net.serenitybdd.screenplay.Actor;
-import turtlelab.features.lab.LabSlot;
 import turtlelab.features.lab.ScenarioLab;
+import turtlelab.features.lab.ScenarioLabHolder;
 
 /** The Screenplay ability of an operator to start, kill, add and inspect nodes. */
 public final class RunTheLab implements Ability {
 
-    private final LabSlot slot;
+    private final ScenarioLabHolder holder;
 
-    public RunTheLab(LabSlot slot) {
-        this.slot = slot;
+    public RunTheLab(ScenarioLabHolder holder) {
+        this.holder = holder;
     }
 
     public static RunTheLab as(Actor actor) {
@@ -19,7 +19,7 @@ public final class RunTheLab implements Ability {
     }
 
     public ScenarioLab lab() {
-        return slot.lab();
+        return holder.lab();
     }
 
     @Override

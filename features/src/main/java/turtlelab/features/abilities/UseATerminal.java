@@ -12,14 +12,14 @@ import net.serenitybdd.screenplay.Ability;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.HasTeardown;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.features.lab.LabSlot;
+import turtlelab.features.lab.ScenarioLabHolder;
 import turtlelab.features.process.RunningEtcdctl;
 import turtlelab.labctl.cert.CertSubject;
 
 /** The Screenplay ability to run labctl's etcdctl, including background commands. */
 public final class UseATerminal implements Ability, HasTeardown {
 
-    private final LabSlot slot;
+    private final ScenarioLabHolder holder;
     private final UseTheApi api;
     private final Map<Task, RunningEtcdctl> running = new LinkedHashMap<>();
     private final List<RunningEtcdctl> started = new ArrayList<>();
@@ -34,9 +34,9 @@ public final class UseATerminal implements Ability, HasTeardown {
     }
 
     /** Creates the ability; its commands use the login of the same actor's API. */
-    public UseATerminal(LabSlot slot, UseTheApi api) {
+    public UseATerminal(ScenarioLabHolder holder, UseTheApi api) {
         this.api = api;
-        this.slot = slot;
+        this.holder = holder;
     }
 
     public static UseATerminal as(Actor actor) {
@@ -69,7 +69,7 @@ public final class UseATerminal implements Ability, HasTeardown {
 
     /** Makes later commands try this node first. */
     public void prefer(NodeSpec turtle) {
-        first = Optional.of(slot.lab().live().lab().node(turtle.name()));
+        first = Optional.of(holder.lab().live().lab().node(turtle.name()));
     }
 
     /** Starts a background command. */
@@ -103,11 +103,11 @@ public final class UseATerminal implements Ability, HasTeardown {
 
     private List<String> connectionFlags() {
         return connectionFlags(
-                Stream.concat(first.stream(), slot.lab().turtles().stream()).distinct().toList());
+                Stream.concat(first.stream(), holder.lab().turtles().stream()).distinct().toList());
     }
 
     private List<String> connectionFlags(List<NodeSpec> nodes) {
-        var live = slot.lab().live();
+        var live = holder.lab().live();
         var endpoints =
                 "--endpoints="
                         + nodes.stream().map(live::endpoint).collect(Collectors.joining(","));

@@ -8,20 +8,20 @@ import net.serenitybdd.screenplay.Actor;
 import turtlelab.common.client.Login;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.lab.ClusterRequests;
-import turtlelab.features.lab.LabSlot;
+import turtlelab.features.lab.ScenarioLabHolder;
 import turtlelab.labctl.client.KeyValueClient;
 
 /** The Screenplay ability to use the v3 API. It remembers the login and acknowledged writes. */
 public final class UseTheApi implements Ability {
 
-    private final LabSlot slot;
+    private final ScenarioLabHolder holder;
     private final Map<String, String> acknowledged = new LinkedHashMap<>();
     private Optional<Login> login;
     private Optional<String> lastReply = Optional.empty();
 
     /** Creates the ability with the login of the user who runs the scenarios, if any. */
-    public UseTheApi(LabSlot slot, Optional<Login> login) {
-        this.slot = slot;
+    public UseTheApi(ScenarioLabHolder holder, Optional<Login> login) {
+        this.holder = holder;
         this.login = login;
     }
 
@@ -30,7 +30,7 @@ public final class UseTheApi implements Ability {
     }
 
     public ClusterRequests requests() {
-        return new ClusterRequests(slot.lab().live(), login);
+        return new ClusterRequests(holder.lab().live(), login);
     }
 
     /** A client for this node only. */

@@ -18,7 +18,7 @@ import turtlelab.common.http.SimpleHttp;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.base.ScenarioTimeouts;
 import turtlelab.features.base.Waits;
-import turtlelab.features.lab.LabSlot;
+import turtlelab.features.lab.ScenarioLabHolder;
 import turtlelab.labctl.cert.CertSubject;
 
 /** The Screenplay ability to call etcd's v2 API. It remembers the last outcome. */
@@ -26,12 +26,12 @@ public final class UseTheV2Api implements Ability {
 
     private static final Duration TIMEOUT = ScenarioTimeouts.ofSeconds(20);
 
-    private final LabSlot slot;
+    private final ScenarioLabHolder holder;
     private String lastOutcome = "";
     private Optional<Future<String>> waiting = Optional.empty();
 
-    public UseTheV2Api(LabSlot slot) {
-        this.slot = slot;
+    public UseTheV2Api(ScenarioLabHolder holder) {
+        this.holder = holder;
     }
 
     public static UseTheV2Api as(Actor actor) {
@@ -82,11 +82,11 @@ public final class UseTheV2Api implements Ability {
     }
 
     private SimpleHttp http() {
-        return SimpleHttp.forMembers(slot.lab().live().tls(CertSubject.ROOT), TIMEOUT);
+        return SimpleHttp.forMembers(holder.lab().live().tls(CertSubject.ROOT), TIMEOUT);
     }
 
     private SimpleHttp.Request request(NodeSpec turtle, String method, String key, String form) {
-        var live = slot.lab().live();
+        var live = holder.lab().live();
         var url = live.endpoint(live.lab().node(turtle.name())) + "/v2/keys" + key;
         return method.equals("PUT") || method.equals("POST")
                 ? new SimpleHttp.Request(method, url, "application/x-www-form-urlencoded", form)

@@ -14,7 +14,6 @@ import org.apache.commons.text.WordUtils;
 import turtlelab.features.steps.AuthSteps;
 import turtlelab.features.steps.CheckerSteps;
 import turtlelab.features.steps.CommandSteps;
-import turtlelab.features.steps.Doc;
 import turtlelab.features.steps.FaultSteps;
 import turtlelab.features.steps.KvSteps;
 import turtlelab.features.steps.LabSteps;
@@ -23,6 +22,7 @@ import turtlelab.features.steps.LockSteps;
 import turtlelab.features.steps.MemberSteps;
 import turtlelab.features.steps.ProcessSteps;
 import turtlelab.features.steps.SnapshotSteps;
+import turtlelab.features.steps.StepDoc;
 import turtlelab.features.steps.TransactionSteps;
 import turtlelab.features.steps.V2Steps;
 import turtlelab.features.steps.WatchSteps;
@@ -95,12 +95,12 @@ final class StepCatalog {
                 .flatMap(
                         type ->
                                 Stream.of(type.getMethods())
-                                        .filter(it -> it.isAnnotationPresent(Doc.class))
+                                        .filter(it -> it.isAnnotationPresent(StepDoc.class))
                                         .sorted(Comparator.comparingInt(it -> doc(it).order())));
     }
 
-    private static Doc doc(AnnotatedElement element) {
-        return Objects.requireNonNull(element.getAnnotation(Doc.class));
+    private static StepDoc doc(AnnotatedElement element) {
+        return Objects.requireNonNull(element.getAnnotation(StepDoc.class));
     }
 
     private static List<String> patterns(Method method) {

@@ -19,22 +19,22 @@ import turtlelab.labctl.client.KeyValueClient;
 import turtlelab.labctl.client.NodeResult;
 
 /** Steps for authentication and RBAC. */
-@Doc("Users")
+@StepDoc("Users")
 public final class AuthSteps {
 
-    @Doc(order = 1, value = "Adds a user, with a role of the same name and no permissions.")
+    @StepDoc(order = 1, value = "Adds a user, with a role of the same name and no permissions.")
     @Given("a user {string} with the password {string}")
     public void aUser(String user, String password) {
         change(ManageUsers.byAdding(user, password));
     }
 
-    @Doc(order = 2, value = "The access is `read`, `write` or `read and write`.")
+    @StepDoc(order = 2, value = "The access is `read`, `write` or `read and write`.")
     @Given("the user {string} may {access} keys under {string}")
     public void mayAccess(String user, String access, String prefix) {
         change(ManageUsers.byGranting(user, access, prefix));
     }
 
-    @Doc(
+    @StepDoc(
             order = 3,
             value = "Adds root, whom commands then use. Clients are anonymous until they log in.")
     @Given("authentication is enabled")
@@ -42,20 +42,22 @@ public final class AuthSteps {
         change(ManageUsers.byEnablingAuthentication());
     }
 
-    @Doc(order = 4, value = "The client's later requests use this login.")
+    @StepDoc(order = 4, value = "The client's later requests use this login.")
     @When("{client} logs in as {string} with the password {string}")
     public void logsIn(Actor client, String user, String password) {
         UseTheApi.as(client).logIn(new Login(user, password));
     }
 
-    @Doc(order = 5, value = "For a missing permission or a failed login, not for any other error.")
+    @StepDoc(
+            order = 5,
+            value = "For a missing permission or a failed login, not for any other error.")
     @Then("{client} is denied a put of {string}")
     public void isDeniedAPut(Actor client, String key) {
         theLab().beforeWriting(key);
         expectDenial(client, it -> it.put(key, "denied").map(_ -> true));
     }
 
-    @Doc(order = 6, value = "The same for a read.")
+    @StepDoc(order = 6, value = "The same for a read.")
     @Then("{client} is denied a read of {string}")
     public void isDeniedARead(Actor client, String key) {
         expectDenial(

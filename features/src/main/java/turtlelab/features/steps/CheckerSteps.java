@@ -20,7 +20,7 @@ import turtlelab.drivers.exec.FileTree;
 import turtlelab.features.process.BackgroundWorkload;
 
 /** Steps that record and check a history; one instance per scenario. */
-@Doc("The checker")
+@StepDoc("The checker")
 public final class CheckerSteps {
     private Optional<BackgroundWorkload> workload = Optional.empty();
     private Optional<Path> evidence = Optional.empty();
@@ -31,7 +31,7 @@ public final class CheckerSteps {
         scenario = current;
     }
 
-    @Doc(
+    @StepDoc(
             order = 1,
             value = "Runs the default workloads of `labctl check` under a key prefix of their own.")
     @Given("a background workload is running")
@@ -47,7 +47,7 @@ public final class CheckerSteps {
         started.awaitStart(prefix -> theLab().operator().count(prefix) > 0);
     }
 
-    @Doc(
+    @StepDoc(
             order = 2,
             value =
                     "Stops the workload, and checks real-time order, reads and durability. Heal the"

@@ -11,11 +11,11 @@ import turtlelab.features.abilities.RunCommands;
 import turtlelab.features.base.ScenarioTimeouts;
 
 /** Steps that run a shell command to its end. */
-@Doc("Commands")
+@StepDoc("Commands")
 public final class CommandSteps {
     private static final Duration TIMEOUT = ScenarioTimeouts.ofSeconds(60);
 
-    @Doc(
+    @StepDoc(
             order = 1,
             value =
                     "Runs it with `sh` for at most 60 seconds, connected to the lab. Its children"
@@ -25,43 +25,43 @@ public final class CommandSteps {
         commands().run(script, TIMEOUT);
     }
 
-    @Doc(order = 2, value = "The same with a doc string.")
+    @StepDoc(order = 2, value = "The same with a doc string.")
     @When("I run:")
     public void runDocString(String script) {
         run(script);
     }
 
-    @Doc(order = 3, value = "The same with another deadline.")
+    @StepDoc(order = 3, value = "The same with another deadline.")
     @When("I run {string} for at most {limit}")
     public void runWithin(String script, Duration limit) {
         commands().run(script, limit);
     }
 
-    @Doc(order = 4, value = "It exited with 0.")
+    @StepDoc(order = 4, value = "It exited with 0.")
     @Then("the command succeeds")
     public void succeeds() {
         exitsWith(0);
     }
 
-    @Doc(order = 5, value = "It exited with any other code.")
+    @StepDoc(order = 5, value = "It exited with any other code.")
     @Then("the command fails")
     public void fails() {
         ProcessChecks.exitCode(commands().last(), Duration.ZERO, not(0));
     }
 
-    @Doc(order = 6, value = "It exited with this code.")
+    @StepDoc(order = 6, value = "It exited with this code.")
     @Then("the command exits with {int}")
     public void exitsWith(int code) {
         ProcessChecks.exitCode(commands().last(), Duration.ZERO, is(code));
     }
 
-    @Doc(order = 7, value = "Searches the last MiB of the command's stdout and stderr.")
+    @StepDoc(order = 7, value = "Searches the last MiB of the command's stdout and stderr.")
     @Then("its output contains {string}")
     public void contains(String text) {
         ProcessChecks.prints(commands().last(), Duration.ZERO, text);
     }
 
-    @Doc(order = 8, value = "Fails also if the output exceeded 1 MiB.")
+    @StepDoc(order = 8, value = "Fails also if the output exceeded 1 MiB.")
     @Then("its output does not contain {string}")
     public void doesNotContain(String text) {
         ProcessChecks.hasNotPrinted(commands().last(), text);

@@ -19,19 +19,19 @@ import turtlelab.features.base.Waits;
 import turtlelab.features.lab.ClusterRequests;
 import turtlelab.features.questions.TheHealth;
 import turtlelab.features.questions.TheLeader;
-import turtlelab.features.tasks.BreakTheLab;
-import turtlelab.features.tasks.ReadAcrossAPause;
+import turtlelab.features.tasks.InjectFaults;
+import turtlelab.features.tasks.ReadFromPausedNode;
 import turtlelab.labctl.fault.SupportedFaults;
 import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.lab.status.NodeHealth;
 
 /** Steps that inject and heal faults. */
-@Doc("Faults")
+@StepDoc("Faults")
 public final class FaultSteps {
     private Optional<NodeSpec> oldLeader = Optional.empty();
 
-    @Doc(
+    @StepDoc(
             order = 1,
             value =
                     "Any fault in the syntax of `labctl fault add`, such as \"isolate leader\" or"
@@ -44,75 +44,77 @@ public final class FaultSteps {
         inject(text);
     }
 
-    @Doc(order = 2, value = "SIGKILL.")
+    @StepDoc(order = 2, value = "SIGKILL.")
     @When("{turtle} is killed")
     public void isKilled(NodeSpec turtle) {
         inject("kill " + turtle.name());
     }
 
-    @Doc(order = 3, value = "Both at once.")
+    @StepDoc(order = 3, value = "Both at once.")
     @When("{turtle} and {turtle} are killed")
     public void areKilled(NodeSpec one, NodeSpec other) {
         inject("kill %s,%s".formatted(one.name(), other.name()));
     }
 
-    @Doc(order = 4, value = "All at once.")
+    @StepDoc(order = 4, value = "All at once.")
     @When("every turtle is killed")
     public void allAreKilled() {
         inject("kill all");
     }
 
-    @Doc(order = 5, value = "Waits for a leader first.")
+    @StepDoc(order = 5, value = "Waits for a leader first.")
     @When("the leader is killed")
     public void theLeaderIsKilled() {
         inject("kill " + rememberLeader().name());
     }
 
-    @Doc(order = 6, value = "A running voter that does not lead.")
+    @StepDoc(order = 6, value = "A running voter that does not lead.")
     @When("a follower is killed")
     public void aFollowerIsKilled() {
         inject("kill follower");
     }
 
-    @Doc(order = 7, value = "SIGSTOP, like a long GC pause.")
+    @StepDoc(order = 7, value = "SIGSTOP, like a long GC pause.")
     @When("{turtle} is paused")
     public void isPaused(NodeSpec turtle) {
         inject("pause " + turtle.name());
     }
 
-    @Doc(order = 8, value = "Waits for a leader first.")
+    @StepDoc(order = 8, value = "Waits for a leader first.")
     @When("the leader is paused")
     public void theLeaderIsPaused() {
         inject("pause " + rememberLeader().name());
     }
 
-    @Doc(order = 9, value = "SIGCONT.")
+    @StepDoc(order = 9, value = "SIGCONT.")
     @When("{turtle} is resumed")
     public void isResumed(NodeSpec turtle) {
-        theOperator().attemptsTo(BreakTheLab.byResuming(turtle));
+        theOperator().attemptsTo(InjectFaults.byResuming(turtle));
     }
 
-    @Doc(order = 10, value = "SIGTERM; waits until it has exited.")
+    @StepDoc(order = 10, value = "SIGTERM; waits until it has exited.")
     @When("{turtle} is stopped")
     public void isStopped(NodeSpec turtle) {
-        theOperator().attemptsTo(BreakTheLab.byStopping(turtle));
+        theOperator().attemptsTo(InjectFaults.byStopping(turtle));
     }
 
-    @Doc(
+    @StepDoc(
             order = 11,
             value = "Stops it gracefully if it runs, starts it, and waits until it is healthy.")
     @When("{turtle} is restarted")
     public void isRestarted(NodeSpec turtle) {
-        theOperator().attemptsTo(BreakTheLab.byStopping(turtle), BreakTheLab.byStarting(turtle));
+        theOperator().attemptsTo(InjectFaults.byStopping(turtle), InjectFaults.byStarting(turtle));
     }
 
-    @Doc(order = 12, value = "Heals the scenario's faults, and waits until every node is healthy.")
+    @StepDoc(
+            order = 12,
+            value = "Heals the scenario's faults, and waits until every node is healthy.")
     @When("the lab is healed")
     public void isHealed() {
-        theOperator().attemptsTo(BreakTheLab.healAll());
+        theOperator().attemptsTo(InjectFaults.healAll());
     }
 
-    @Doc(
+    @StepDoc(
             order = 13,
             value =
                     "The old leader is the one before the latest step that named the leader or a"
@@ -122,22 +124,22 @@ public final class FaultSteps {
         Expect.within(limit, theOperator(), TheLeader.isAgreedOnWithout(oldLeader()), is(true));
     }
 
-    @Doc(order = 14, value = "It responds, but cannot serve a linearizable read.")
+    @StepDoc(order = 14, value = "It responds, but cannot serve a linearizable read.")
     @Then("within {limit} the old leader has stepped down")
     public void hasSteppedDown(Duration limit) {
         Expect.within(limit, theOperator(), TheHealth.of(oldLeader()), is(NodeHealth.UNHEALTHY));
     }
 
-    @Doc(
+    @StepDoc(
             order = 15,
             value = "Sends a linearizable read, and resumes the node while the request is queued.")
     @When("{client} reads {string} at the paused leader, which then resumes")
     @And("{client} asks the paused leader for {string}, which then goes on")
     public void readsAcrossThePause(Actor client, String key) {
-        client.attemptsTo(ReadAcrossAPause.of(key, oldLeader()));
+        client.attemptsTo(ReadFromPausedNode.of(key, oldLeader()));
     }
 
-    @Doc(order = 16, value = "That read failed, or returned another value.")
+    @StepDoc(order = 16, value = "That read failed, or returned another value.")
     @Then("the read of {client} did not return {string}")
     @And("the answer that {client} got is not {string}")
     public void didNotReturn(Actor client, String value) {
@@ -156,7 +158,7 @@ public final class FaultSteps {
                 || fault.kind() == FaultKind.POWER_LOSS) {
             theLab().requireDisposable("the fault " + fault.spelling());
         }
-        theOperator().attemptsTo(BreakTheLab.with(fault));
+        theOperator().attemptsTo(InjectFaults.with(fault));
     }
 
     private NodeSpec rememberLeader() {

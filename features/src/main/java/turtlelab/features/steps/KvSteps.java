@@ -17,14 +17,14 @@ import net.serenitybdd.screenplay.Question;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.UseTheApi;
 import turtlelab.features.lab.ClusterRequests;
-import turtlelab.features.questions.TheValue;
+import turtlelab.features.questions.TheKeyValue;
 import turtlelab.features.tasks.PutValue;
 
 /** Steps for keys and their guarantees. */
-@Doc("Keys")
+@StepDoc("Keys")
 public final class KvSteps {
 
-    @Doc(
+    @StepDoc(
             order = 1,
             value = "Puts at any node, and retries for 10 seconds until it is acknowledged.")
     @Given("{client} has put {string} = {string}")
@@ -33,13 +33,13 @@ public final class KvSteps {
         client.attemptsTo(new PutValue(key, value).within(ClusterRequests.TIMEOUT));
     }
 
-    @Doc(order = 2, value = "Puts `key-1` = `value-1`, and so on.")
+    @StepDoc(order = 2, value = "Puts `key-1` = `value-1`, and so on.")
     @Given("{client} has put {int} keys")
     public void putsKeys(Actor client, int count) {
         putsKeysUnder(client, count, "key-");
     }
 
-    @Doc(order = 3, value = "The same with the prefix in place of `key-`.")
+    @StepDoc(order = 3, value = "The same with the prefix in place of `key-`.")
     @Given("{client} has put {int} keys under {string}")
     @When("{client} puts {int} keys under {string}")
     public void putsKeysUnder(Actor client, int count, String prefix) {
@@ -48,19 +48,19 @@ public final class KvSteps {
         }
     }
 
-    @Doc(order = 4, value = "Deletes one key.")
+    @StepDoc(order = 4, value = "Deletes one key.")
     @When("{client} deletes {string}")
     public void deletes(Actor client, String key) {
         client.attemptsTo(PutValue.delete(key));
     }
 
-    @Doc(order = 5, value = "Sends one put to one node. The step passes whatever the outcome.")
+    @StepDoc(order = 5, value = "Sends one put to one node. The step passes whatever the outcome.")
     @When("{client} tries to put {string} = {string} at {turtle}")
     public void triesToPut(Actor client, String key, String value, NodeSpec turtle) {
         client.attemptsTo(new PutValue(key, value).at(turtle));
     }
 
-    @Doc(
+    @StepDoc(
             order = 6,
             value = "No put of this key by the client was acknowledged. It may still be applied.")
     @Then("{string} was not acknowledged to {client}")
@@ -72,65 +72,67 @@ public final class KvSteps {
                 is(false));
     }
 
-    @Doc(order = 7, value = "The cluster accepts writes.")
+    @StepDoc(order = 7, value = "The cluster accepts writes.")
     @Then("within {limit} a put of {string} = {string} by {client} is acknowledged")
     public void isAcknowledged(Duration limit, String key, String value, Actor client) {
         client.attemptsTo(new PutValue(key, value).within(limit));
     }
 
-    @Doc(order = 8, value = "A linearizable read, at any node that can serve it within 10 seconds.")
+    @StepDoc(
+            order = 8,
+            value = "A linearizable read, at any node that can serve it within 10 seconds.")
     @Then("{client} reads {string} = {string}")
     public void reads(Actor client, String key, String value) {
-        Expect.that(client, TheValue.of(key), is(value));
+        Expect.that(client, TheKeyValue.of(key), is(value));
     }
 
-    @Doc(order = 9, value = "The key does not exist.")
+    @StepDoc(order = 9, value = "The key does not exist.")
     @Then("{client} reads no {string}")
     public void readsNothing(Actor client, String key) {
-        Expect.that(client, TheValue.of(key), is(TheValue.MISSING));
+        Expect.that(client, TheKeyValue.of(key), is(TheKeyValue.MISSING));
     }
 
-    @Doc(order = 10, value = "Repeats the read until it returns the value.")
+    @StepDoc(order = 10, value = "Repeats the read until it returns the value.")
     @Then("within {limit} {client} reads {string} = {string}")
     public void eventuallyReads(Duration limit, Actor client, String key, String value) {
-        Expect.within(limit, client, TheValue.of(key), is(value));
+        Expect.within(limit, client, TheKeyValue.of(key), is(value));
     }
 
-    @Doc(order = 11, value = "Repeats the read until the key is gone.")
+    @StepDoc(order = 11, value = "Repeats the read until the key is gone.")
     @Then("within {limit} {client} reads no {string}")
     public void eventuallyReadsNothing(Duration limit, Actor client, String key) {
-        Expect.within(limit, client, TheValue.of(key), is(TheValue.MISSING));
+        Expect.within(limit, client, TheKeyValue.of(key), is(TheKeyValue.MISSING));
     }
 
-    @Doc(order = 12, value = "One linearizable read at one node.")
+    @StepDoc(order = 12, value = "One linearizable read at one node.")
     @Then("{client} reads {string} = {string} at {turtle}")
     public void readsAt(Actor client, String key, String value, NodeSpec turtle) {
-        Expect.that(client, TheValue.at(turtle, key, LINEARIZABLE), is(value));
+        Expect.that(client, TheKeyValue.at(turtle, key, LINEARIZABLE), is(value));
     }
 
-    @Doc(order = 13, value = "Repeats the read at one node.")
+    @StepDoc(order = 13, value = "Repeats the read at one node.")
     @Then("within {limit} {client} reads {string} = {string} at {turtle}")
     public void eventuallyReadsAt(
             Duration limit, Actor client, String key, String value, NodeSpec turtle) {
-        Expect.within(limit, client, TheValue.at(turtle, key, LINEARIZABLE), is(value));
+        Expect.within(limit, client, TheKeyValue.at(turtle, key, LINEARIZABLE), is(value));
     }
 
-    @Doc(order = 14, value = "A serializable read needs no quorum, and may be stale.")
+    @StepDoc(order = 14, value = "A serializable read needs no quorum, and may be stale.")
     @Then("a serializable read by {client} at {turtle} returns {string} = {string}")
     @And("{client} still reads what {turtle} has stored of {string}: {string}")
     public void readsSerializably(Actor client, NodeSpec turtle, String key, String value) {
-        Expect.that(client, TheValue.at(turtle, key, SERIALIZABLE), is(value));
+        Expect.that(client, TheKeyValue.at(turtle, key, SERIALIZABLE), is(value));
     }
 
-    @Doc(order = 15, value = "No acknowledged write of the client is lost.")
+    @StepDoc(order = 15, value = "No acknowledged write of the client is lost.")
     @Then("within {limit} everything that {client} put is readable at every turtle")
     public void nothingIsLost(Duration limit, Actor client) {
-        Expect.within(limit, client, TheValue.lostFrom(theLab().turtles()), is(empty()));
+        Expect.within(limit, client, TheKeyValue.lostFrom(theLab().turtles()), is(empty()));
     }
 
-    @Doc(order = 16, value = "The same at one node.")
+    @StepDoc(order = 16, value = "The same at one node.")
     @Then("within {limit} everything that {client} put is readable at {turtle}")
     public void nothingIsLostAt(Duration limit, Actor client, NodeSpec turtle) {
-        Expect.within(limit, client, TheValue.lostFrom(List.of(turtle)), is(empty()));
+        Expect.within(limit, client, TheKeyValue.lostFrom(List.of(turtle)), is(empty()));
     }
 }

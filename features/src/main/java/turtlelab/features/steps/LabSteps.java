@@ -15,69 +15,69 @@ import java.util.stream.Collectors;
 import net.serenitybdd.screenplay.Question;
 import turtlelab.common.base.Clock;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.features.lab.LabSlot;
 import turtlelab.features.lab.RunSettings;
+import turtlelab.features.lab.ScenarioLabHolder;
 import turtlelab.features.questions.TheHealth;
 import turtlelab.features.questions.TheHealthSummary;
 import turtlelab.labctl.lab.status.NodeHealth;
 
 /** Steps for the lab as a whole and the health of its nodes. */
-@Doc("The lab and its health")
+@StepDoc("The lab and its health")
 public final class LabSteps {
     private static final int MAX_NODES = 9;
     private static final int LOG_LINES = 50;
 
-    @Doc(
+    @StepDoc(
             order = 1,
             value = "Begins a scenario with a lab of the configured size, or with the running lab.")
     @Given("a healthy lab")
     public void aHealthyLab() throws InterruptedException {
-        LabSlot.currentSlot().provide(RunSettings.current().lab().nodes().size());
+        ScenarioLabHolder.current().provide(RunSettings.current().lab().nodes().size());
     }
 
-    @Doc(
+    @StepDoc(
             order = 2,
             value =
                     "The same with 1 to 9 nodes. It is skipped if the running lab has another"
                             + " size.")
     @Given("a healthy lab of {int} turtle(s)")
     public void aHealthyLabOf(int turtles) throws InterruptedException {
-        LabSlot.currentSlot().provide(checked(turtles));
+        ScenarioLabHolder.current().provide(checked(turtles));
     }
 
-    @Doc(order = 3, value = "A lab whose other members were added while it ran.")
+    @StepDoc(order = 3, value = "A lab whose other members were added while it ran.")
     @Given("a lab that has grown from 1 turtle to {int}, one member at a time")
     public void aGrownLab(int turtles) throws InterruptedException {
-        LabSlot.currentSlot().provideGrown(checked(turtles));
+        ScenarioLabHolder.current().provideGrown(checked(turtles));
     }
 
-    @Doc(order = 4, value = "Every node can serve a linearizable read.")
+    @StepDoc(order = 4, value = "Every node can serve a linearizable read.")
     @Then("within {limit} every turtle is healthy")
     public void everyTurtleIsHealthy(Duration limit) {
         Expect.within(limit, theOperator(), TheHealth.unhealthyNodes(), is(empty()));
     }
 
-    @Doc(order = 5, value = "The node can serve a linearizable read.")
+    @StepDoc(order = 5, value = "The node can serve a linearizable read.")
     @Then("within {limit} {turtle} is healthy")
     public void isHealthy(Duration limit, NodeSpec turtle) {
         Expect.within(limit, theOperator(), TheHealth.of(turtle), is(NodeHealth.HEALTHY));
     }
 
-    @Doc(order = 6, value = "The node responds, but cannot serve a linearizable read.")
+    @StepDoc(order = 6, value = "The node responds, but cannot serve a linearizable read.")
     @Then("within {limit} {turtle} is unhealthy")
     @And("within {limit} {turtle} answers that it is unhealthy")
     public void isUnhealthy(Duration limit, NodeSpec turtle) {
         Expect.within(limit, theOperator(), TheHealth.of(turtle), is(NodeHealth.UNHEALTHY));
     }
 
-    @Doc(order = 7, value = "The node's process has ended.")
+    @StepDoc(order = 7, value = "The node's process has ended.")
     @Then("within {limit} {turtle} has exited")
     @And("within {limit} {turtle} has stopped by itself")
     public void hasExited(Duration limit, NodeSpec turtle) {
         Expect.within(limit, theOperator(), TheHealth.of(turtle), is(NodeHealth.STOPPED));
     }
 
-    @Doc(order = 8, value = "The end of the log of a node that has exited contains the text.")
+    @StepDoc(order = 8, value = "The end of the log of a node that has exited contains the text.")
     @Then("its log contains {string}")
     @And("its log says {string}")
     public void itsLogContains(String text) {
@@ -93,7 +93,7 @@ public final class LabSteps {
                 containsString(text));
     }
 
-    @Doc(
+    @StepDoc(
             order = 9,
             value = "The last line of `etcdctl cluster-health`, such as \"cluster is degraded\".")
     @Then("within {limit} the v2 health check reports {string}")
@@ -102,7 +102,7 @@ public final class LabSteps {
         Expect.within(limit, theOperator(), TheHealthSummary.ofLabctl(), is(summary));
     }
 
-    @Doc(
+    @StepDoc(
             order = 10,
             value = "Lets a fault or workload act. To wait for a condition, use a `within` step.")
     @When("{int} second(s) pass(es)")

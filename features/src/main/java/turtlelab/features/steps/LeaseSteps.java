@@ -15,42 +15,42 @@ import turtlelab.features.questions.TheKeys;
 import turtlelab.features.tasks.UseALease;
 
 /** Steps for leases and their keys. */
-@Doc("Leases")
+@StepDoc("Leases")
 public final class LeaseSteps {
 
-    @Doc(order = 1, value = "Grants a lease with this TTL, and attaches the key.")
+    @StepDoc(order = 1, value = "Grants a lease with this TTL, and attaches the key.")
     @Given("{client} has put {string} = {string} under a lease of {int} seconds")
     public void hasPutOneKey(Actor client, String key, String value, int seconds) {
         client.attemptsTo(UseALease.of(Duration.ofSeconds(seconds), Map.of(key, value)));
     }
 
-    @Doc(order = 2, value = "Attaches two keys to one lease.")
+    @StepDoc(order = 2, value = "Attaches two keys to one lease.")
     @Given("{client} has put {string} and {string} under a lease of {int} seconds")
     public void hasPutTwoKeys(Actor client, String one, String other, int seconds) {
         client.attemptsTo(
                 UseALease.of(Duration.ofSeconds(seconds), Map.of(one, "here", other, "here")));
     }
 
-    @Doc(order = 3, value = "Sends keepalives in the background.")
+    @StepDoc(order = 3, value = "Sends keepalives in the background.")
     @When("{client} keeps the lease alive")
     public void keepsItAlive(Actor client) {
         client.attemptsTo(UseALease.keptAlive());
     }
 
-    @Doc(order = 4, value = "Ends the keepalives, so that the lease expires.")
+    @StepDoc(order = 4, value = "Ends the keepalives, so that the lease expires.")
     @When("{client} stops keeping it alive")
     public void stopsKeepingItAlive(Actor client) {
         client.attemptsTo(UseALease.abandoned());
     }
 
-    @Doc(order = 5, value = "Revokes the client's latest lease.")
+    @StepDoc(order = 5, value = "Revokes the client's latest lease.")
     @When("{client} revokes the lease")
     @And("{client} gives the lease back")
     public void revokesIt(Actor client) {
         client.attemptsTo(UseALease.revoked());
     }
 
-    @Doc(order = 6, value = "Every read during this time finds both keys.")
+    @StepDoc(order = 6, value = "Every read during this time finds both keys.")
     @Then("for {int} seconds {string} and {string} exist")
     @And("for {int} seconds {string} and {string} stay")
     public void exist(int seconds, String one, String other) {
@@ -60,7 +60,7 @@ public final class LeaseSteps {
                 is(true));
     }
 
-    @Doc(order = 7, value = "Both keys are deleted, and no read finds only one.")
+    @StepDoc(order = 7, value = "Both keys are deleted, and no read finds only one.")
     @Then("within {limit} {string} and {string} are gone together")
     public void areGone(Duration limit, String one, String other) {
         Expect.that(theOperator(), TheKeys.disappearTogether(List.of(one, other), limit), is(true));

@@ -14,18 +14,18 @@ import turtlelab.features.questions.TheLockHolder;
 import turtlelab.features.tasks.UseALock;
 
 /** Steps for acquiring and waiting for locks. */
-@Doc("Locks")
+@StepDoc("Locks")
 public final class LockSteps {
     private static final Duration SOON = ScenarioTimeouts.ofSeconds(15);
 
-    @Doc(order = 1, value = "Requests the lock, and waits until the client holds it.")
+    @StepDoc(order = 1, value = "Requests the lock, and waits until the client holds it.")
     @Given("{client} holds the lock {string}")
     public void holds(Actor client, String name) {
         client.attemptsTo(UseALock.requested(name));
         holdsWithin(SOON, client);
     }
 
-    @Doc(order = 2, value = "The same from a process that can crash.")
+    @StepDoc(order = 2, value = "The same from a process that can crash.")
     @Given("{client} holds the lock {string} with a TTL of {int} seconds")
     @And("{client} holds the lock {string} and would be missed after {int} seconds")
     public void holdsWithTtl(Actor client, String name, int seconds) {
@@ -33,14 +33,14 @@ public final class LockSteps {
         holdsWithin(SOON, client);
     }
 
-    @Doc(order = 3, value = "Requests the lock in the background.")
+    @StepDoc(order = 3, value = "Requests the lock in the background.")
     @When("{client} requests the lock {string}")
     @And("{client} asks for the lock {string}")
     public void requests(Actor client, String name) {
         client.attemptsTo(UseALock.requested(name));
     }
 
-    @Doc(order = 4, value = "The same, but returns only once the request is queued.")
+    @StepDoc(order = 4, value = "The same, but returns only once the request is queued.")
     @Given("{client} waits for the lock {string}")
     public void waitsFor(Actor client, String name) {
         long before = TheLockHolder.queueLength(name).answeredBy(client);
@@ -48,14 +48,14 @@ public final class LockSteps {
         Expect.within(SOON, client, TheLockHolder.queueLength(name), greaterThan(before));
     }
 
-    @Doc(order = 5, value = "Unlocks.")
+    @StepDoc(order = 5, value = "Unlocks.")
     @When("{client} releases the lock")
     @And("{client} gives the lock back")
     public void releases(Actor client) {
         client.attemptsTo(UseALock.released());
     }
 
-    @Doc(
+    @StepDoc(
             order = 6,
             value = "Kills a client that holds a lock with a TTL, so that its lease must expire.")
     @When("{client} crashes")
@@ -64,14 +64,14 @@ public final class LockSteps {
         client.attemptsTo(UseALock.requesterKilled());
     }
 
-    @Doc(order = 7, value = "Mutual exclusion: the client keeps waiting.")
+    @StepDoc(order = 7, value = "Mutual exclusion: the client keeps waiting.")
     @Then("for {int} seconds {client} does not acquire the lock")
     @And("for {int} seconds {client} does not get it")
     public void doesNotAcquireIt(int seconds, Actor client) {
         Expect.that(client, TheLockHolder.isMeWithin(Duration.ofSeconds(seconds)), is(false));
     }
 
-    @Doc(order = 8, value = "The client's request has been granted.")
+    @StepDoc(order = 8, value = "The client's request has been granted.")
     @Then("within {limit} {client} holds the lock")
     public void holdsWithin(Duration limit, Actor client) {
         Expect.within(limit, client, TheLockHolder.isMe(), is(true));

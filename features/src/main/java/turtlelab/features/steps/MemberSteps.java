@@ -12,62 +12,62 @@ import net.serenitybdd.screenplay.Performable;
 import net.serenitybdd.screenplay.Question;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.lab.ClusterRequests;
-import turtlelab.features.tasks.BreakTheLab;
 import turtlelab.features.tasks.ChangeMembers;
+import turtlelab.features.tasks.InjectFaults;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.fault.model.FaultSpec;
 
 /** Steps for membership changes. */
-@Doc("Members")
+@StepDoc("Members")
 public final class MemberSteps {
 
-    @Doc(order = 1, value = "Adds a voter, which counts toward the quorum before it runs.")
+    @StepDoc(order = 1, value = "Adds a voter, which counts toward the quorum before it runs.")
     @When("the member {turtle} is added")
     public void isAdded(NodeSpec turtle) {
         change(ChangeMembers.byAdding(turtle));
     }
 
-    @Doc(order = 2, value = "A learner does not count toward the quorum.")
+    @StepDoc(order = 2, value = "A learner does not count toward the quorum.")
     @When("{turtle} is added as a learner")
     public void isAddedAsALearner(NodeSpec turtle) {
         change(ChangeMembers.byAddingALearner(turtle));
     }
 
-    @Doc(order = 3, value = "Creates and starts the node of an added member.")
+    @StepDoc(order = 3, value = "Creates and starts the node of an added member.")
     @When("the new member {turtle} is started")
     public void isStarted(NodeSpec turtle) {
         change(ChangeMembers.byStarting(turtle));
     }
 
-    @Doc(order = 4, value = "Retries until it has caught up.")
+    @StepDoc(order = 4, value = "Retries until it has caught up.")
     @When("the learner {turtle} is promoted")
     @And("the learner {turtle} gets its vote")
     public void isPromoted(NodeSpec turtle) {
         change(ChangeMembers.byPromoting(turtle));
     }
 
-    @Doc(order = 5, value = "Removes the member, and deletes its node.")
+    @StepDoc(order = 5, value = "Removes the member, and deletes its node.")
     @When("the member {turtle} is removed")
     public void isRemoved(NodeSpec turtle) {
         change(ChangeMembers.byRemoving(turtle), ChangeMembers.byDeleting(turtle));
     }
 
-    @Doc(order = 6, value = "Kills the node, and deletes its data.")
+    @StepDoc(order = 6, value = "Kills the node, and deletes its data.")
     @Given("{turtle} has lost its disk")
     public void hasLostItsDisk(NodeSpec turtle) {
         change(
-                BreakTheLab.with(FaultSpec.parse("kill " + turtle.name())),
+                InjectFaults.with(FaultSpec.parse("kill " + turtle.name())),
                 ChangeMembers.byWiping(turtle));
     }
 
-    @Doc(order = 7, value = "Does not wait for it, since it may refuse to start.")
+    @StepDoc(order = 7, value = "Does not wait for it, since it may refuse to start.")
     @When("{turtle} is started with its old settings")
     @And("{turtle} is started as if nothing had happened")
     public void isLaunched(NodeSpec turtle) {
         change(ChangeMembers.byLaunching(turtle));
     }
 
-    @Doc(order = 8, value = "Replaces a member whose node is down.")
+    @StepDoc(order = 8, value = "Replaces a member whose node is down.")
     @When("{turtle} is removed, added again and started as a new member")
     public void isReplaced(NodeSpec turtle) {
         change(
@@ -77,7 +77,7 @@ public final class MemberSteps {
                 ChangeMembers.byStarting(turtle));
     }
 
-    @Doc(order = 9, value = "Counts the voters that have started at least once.")
+    @StepDoc(order = 9, value = "Counts the voters that have started at least once.")
     @Then("the cluster has {int} voting members")
     public void hasVoters(int count) {
         var lab = theLab();

@@ -13,11 +13,11 @@ import turtlelab.features.base.ScenarioTimeouts;
 import turtlelab.labctl.lab.Signal;
 
 /** Steps for a program that runs beside the scenario. */
-@Doc("Background processes")
+@StepDoc("Background processes")
 public final class ProcessSteps {
     private static final Duration STOP_TIMEOUT = ScenarioTimeouts.ofSeconds(20);
 
-    @Doc(
+    @StepDoc(
             order = 1,
             value =
                     "Starts it like a command, under a name of your choice. It is killed at the end"
@@ -28,19 +28,19 @@ public final class ProcessSteps {
         addToTimeline("started", name);
     }
 
-    @Doc(order = 2, value = "SIGSTOP to the process and its children.")
+    @StepDoc(order = 2, value = "SIGSTOP to the process and its children.")
     @When("the process {process} is paused")
     public void isPaused(String name) {
         signal(name, Signal.STOP, "paused");
     }
 
-    @Doc(order = 3, value = "SIGCONT.")
+    @StepDoc(order = 3, value = "SIGCONT.")
     @When("the process {process} is resumed")
     public void isResumed(String name) {
         signal(name, Signal.CONT, "resumed");
     }
 
-    @Doc(order = 4, value = "SIGTERM; waits until it has exited.")
+    @StepDoc(order = 4, value = "SIGTERM; waits until it has exited.")
     @When("the process {process} is stopped")
     public void isStopped(String name) {
         signal(name, Signal.TERM, "stopped");
@@ -48,39 +48,41 @@ public final class ProcessSteps {
         ProcessChecks.exitCode(commands().named(name), STOP_TIMEOUT, Matchers.any(Integer.class));
     }
 
-    @Doc(order = 5, value = "SIGKILL.")
+    @StepDoc(order = 5, value = "SIGKILL.")
     @When("the process {process} is killed")
     public void isKilled(String name) {
         signal(name, Signal.KILL, "killed");
         commands().named(name).close();
     }
 
-    @Doc(order = 6, value = "Kills it if it runs, and starts its command again with empty output.")
+    @StepDoc(
+            order = 6,
+            value = "Kills it if it runs, and starts its command again with empty output.")
     @When("the process {process} is restarted")
     public void isRestarted(String name) {
         commands().restart(name);
         addToTimeline("restarted", name);
     }
 
-    @Doc(order = 7, value = "Searches its stdout and stderr since its start.")
+    @StepDoc(order = 7, value = "Searches its stdout and stderr since its start.")
     @Then("within {limit} the process {process} prints {string}")
     public void prints(Duration limit, String name, String text) {
         ProcessChecks.prints(commands().named(name), limit, text);
     }
 
-    @Doc(order = 8, value = "The text is not in its output so far.")
+    @StepDoc(order = 8, value = "The text is not in its output so far.")
     @Then("the process {process} has not printed {string}")
     public void hasNotPrinted(String name, String text) {
         ProcessChecks.hasNotPrinted(commands().named(name), text);
     }
 
-    @Doc(order = 9, value = "It has not exited.")
+    @StepDoc(order = 9, value = "It has not exited.")
     @Then("the process {process} is running")
     public void isRunning(String name) {
         ProcessChecks.isRunning(commands().named(name));
     }
 
-    @Doc(order = 10, value = "Waits for its exit code.")
+    @StepDoc(order = 10, value = "Waits for its exit code.")
     @Then("within {limit} the process {process} exits with {int}")
     public void exitsWith(Duration limit, String name, int code) {
         ProcessChecks.exitCode(commands().named(name), limit, is(code));

@@ -25,9 +25,9 @@ import turtlelab.features.abilities.UseTheApi;
 import turtlelab.features.abilities.UseTheV2Api;
 import turtlelab.features.base.Skip;
 import turtlelab.features.lab.FailureEvidence;
-import turtlelab.features.lab.LabSlot;
-import turtlelab.features.lab.LabSlotPool;
 import turtlelab.features.lab.RunSettings;
+import turtlelab.features.lab.ScenarioLabHolder;
+import turtlelab.features.lab.ScenarioLabPool;
 import turtlelab.labctl.lab.Engine;
 
 /** Cucumber hooks that skip scenarios by tag, give actors their abilities, and clean up. */
@@ -72,7 +72,7 @@ public final class ScenarioHooks {
     @Before(order = 2)
     @SuppressWarnings("unchecked") // Serenity takes generic varargs without declaring them safe.
     public void setUp(Scenario scenario) {
-        var slot = LabSlotPool.acquire();
+        var holder = ScenarioLabPool.acquire();
         hasSlot = true;
         var settings = RunSettings.current();
         var uri = scenario.getUri();
@@ -85,20 +85,20 @@ public final class ScenarioHooks {
                         actor -> {
                             var api =
                                     new UseTheApi(
-                                            slot,
+                                            holder,
                                             Login.parse(settings.session().context().login()));
-                            actor.can(new RunTheLab(slot))
+                            actor.can(new RunTheLab(holder))
                                     .can(api)
-                                    .can(new UseTheV2Api(slot))
-                                    .can(new UseATerminal(slot, api))
-                                    .can(new RunCommands(slot, folder));
+                                    .can(new UseTheV2Api(holder))
+                                    .can(new UseATerminal(holder, api))
+                                    .can(new RunCommands(holder, folder));
                         }));
     }
 
     /** Steps from a user's jar find the lab in system properties. */
     @BeforeStep
     public void publishVariables() {
-        LabSlot.currentSlot()
+        ScenarioLabHolder.current()
                 .labIfAny()
                 .ifPresent(it -> it.variables().forEach(System::setProperty));
     }
@@ -117,12 +117,12 @@ public final class ScenarioHooks {
         } finally {
             System.clearProperty("ETCDCTL_USER");
             OnStage.drawTheCurtain();
-            LabSlotPool.release();
+            ScenarioLabPool.release();
         }
     }
 
     private static void attachEvidence(Scenario scenario) throws IOException {
-        var lab = LabSlot.currentSlot().labIfAny();
+        var lab = ScenarioLabHolder.current().labIfAny();
         if (lab.isEmpty()) {
             return;
         }
@@ -148,6 +148,6 @@ public final class ScenarioHooks {
     @AfterAll
     public static void removeLabs() throws InterruptedException {
         var _ = Thread.interrupted();
-        LabSlotPool.clear();
+        ScenarioLabPool.clear();
     }
 }

@@ -16,11 +16,11 @@ import turtlelab.features.lab.RunSettings;
 import turtlelab.features.tasks.LabOperation;
 
 /** Steps for backup and restore; one instance per scenario. */
-@Doc("Snapshots")
+@StepDoc("Snapshots")
 public final class SnapshotSteps {
     private Optional<Path> folder = Optional.empty();
 
-    @Doc(order = 1, value = "Saves it to a temporary file.")
+    @StepDoc(order = 1, value = "Saves it to a temporary file.")
     @When("a snapshot is saved")
     public void isSaved() throws IOException {
         if (folder.isEmpty()) {
@@ -34,7 +34,7 @@ public final class SnapshotSteps {
                         snapshot().toString());
     }
 
-    @Doc(
+    @StepDoc(
             order = 2,
             value =
                     "Replaces the cluster by a new one with the snapshot's data, on the same"
@@ -44,7 +44,7 @@ public final class SnapshotSteps {
         restore(snapshot());
     }
 
-    @Doc(order = 3, value = "The same from your file, relative to the working directory.")
+    @StepDoc(order = 3, value = "The same from your file, relative to the working directory.")
     @When("the lab is restored from {string}")
     public void isRestoredFrom(String file) {
         restore(RunSettings.current().session().folder().resolve(file));

@@ -7,8 +7,8 @@ import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.actors.OnStage;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.base.ScenarioTimeouts;
-import turtlelab.features.lab.LabSlot;
 import turtlelab.features.lab.ScenarioLab;
+import turtlelab.features.lab.ScenarioLabHolder;
 
 /** The Cucumber parameter types of the steps, and the operator actor. */
 public final class StepParameters {
@@ -49,6 +49,6 @@ public final class StepParameters {
     }
 
     static ScenarioLab theLab() {
-        return LabSlot.currentSlot().lab();
+        return ScenarioLabHolder.current().lab();
     }
 }

@@ -12,22 +12,22 @@ import net.serenitybdd.screenplay.Question;
 import turtlelab.features.tasks.CommitTransaction;
 
 /** Steps for transactions. */
-@Doc("Transactions")
+@StepDoc("Transactions")
 public final class TransactionSteps {
 
-    @Doc(order = 1, value = "Compare-and-swap.")
+    @StepDoc(order = 1, value = "Compare-and-swap.")
     @When("{client} puts {string} = {string} if its value is {string}")
     public void comparesAndSwaps(Actor client, String key, String value, String expected) {
         commit(client, new CommitTransaction.Row("if", key, expected), value);
     }
 
-    @Doc(order = 2, value = "Creates the key.")
+    @StepDoc(order = 2, value = "Creates the key.")
     @When("{client} puts {string} = {string} if it does not exist")
     public void creates(Actor client, String key, String value) {
         commit(client, new CommitTransaction.Row("if missing", key, ""), value);
     }
 
-    @Doc(
+    @StepDoc(
             order = 3,
             value =
                     "Takes a table of operation, key and value. The operations are `if`, `if"
@@ -47,13 +47,13 @@ public final class TransactionSteps {
         client.attemptsTo(CommitTransaction.of(rows.toList()));
     }
 
-    @Doc(order = 4, value = "All comparisons of the client's last transaction held.")
+    @StepDoc(order = 4, value = "All comparisons of the client's last transaction held.")
     @Then("the transaction of {client} succeeded")
     public void succeeded(Actor client) {
         Expect.that(client, outcome(), is("succeeded"));
     }
 
-    @Doc(order = 5, value = "A comparison did not hold, so nothing was written.")
+    @StepDoc(order = 5, value = "A comparison did not hold, so nothing was written.")
     @Then("the transaction of {client} failed")
     public void failed(Actor client) {
         Expect.that(client, outcome(), is("failed"));

@@ -17,10 +17,10 @@ import turtlelab.features.questions.TheWatchEvents;
 import turtlelab.features.tasks.WatchKeys;
 
 /** Steps for watches and their events. */
-@Doc("Watches")
+@StepDoc("Watches")
 public final class WatchSteps {
 
-    @Doc(
+    @StepDoc(
             order = 1,
             value = "Starts a prefix watch, which resumes at another node if its own fails.")
     @Given("{client} watches everything under {string}")
@@ -28,7 +28,7 @@ public final class WatchSteps {
         client.attemptsTo(WatchKeys.fromNow(prefix));
     }
 
-    @Doc(order = 2, value = "The same, beginning at this node.")
+    @StepDoc(order = 2, value = "The same, beginning at this node.")
     @Given("{client} watches everything under {string} at {turtle}")
     @And("{client} watches everything under {string} at {turtle}, or elsewhere when it is lost")
     public void watchesAt(Actor client, String prefix, NodeSpec turtle) {
@@ -36,14 +36,14 @@ public final class WatchSteps {
         client.attemptsTo(WatchKeys.fromNow(prefix));
     }
 
-    @Doc(order = 3, value = "Starts a watch at a past revision.")
+    @StepDoc(order = 3, value = "Starts a watch at a past revision.")
     @When("{client} watches everything under {string} from the start of the scenario")
     @And("{client} watches everything under {string} from before that")
     public void watchesFromThePast(Actor client, String prefix) {
         client.attemptsTo(WatchKeys.fromTheScenarioStart(prefix));
     }
 
-    @Doc(order = 4, value = "Drops all revisions before the current one.")
+    @StepDoc(order = 4, value = "Drops all revisions before the current one.")
     @When("the history is compacted")
     @And("the past is compacted")
     public void isCompacted() {
@@ -51,7 +51,7 @@ public final class WatchSteps {
         theOperator().attemptsTo(WatchKeys.compactHistory());
     }
 
-    @Doc(
+    @StepDoc(
             order = 5,
             value =
                     "One event for each put since the watch's first revision. Not for keys that"
@@ -62,7 +62,7 @@ public final class WatchSteps {
         Expect.within(limit, client, TheWatchEvents.areAllReceived(prefix), is(true));
     }
 
-    @Doc(order = 6, value = "The watch began before the oldest revision that is kept.")
+    @StepDoc(order = 6, value = "The watch began before the oldest revision that is kept.")
     @Then("within {limit} the watch of {client} fails because of compaction")
     @And("within {limit} {client} is told that the past has been compacted")
     public void receivesCompactionError(Duration limit, Actor client) {

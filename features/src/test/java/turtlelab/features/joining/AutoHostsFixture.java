@@ -13,7 +13,7 @@ import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.GatewayException;
 import turtlelab.common.client.RemoteKeySpace;
-import turtlelab.common.membership.auto.AutoKeys;
+import turtlelab.common.membership.auto.AutoClusterKeys;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.features.base.ScenarioTimeouts;
 import turtlelab.labctl.auto.AutoClusterClient;
@@ -107,7 +107,7 @@ public final class AutoHostsFixture {
 
     /** Writes the size key directly, as any client can. */
     public void write(String size) throws IOException, GatewayException {
-        keys().put(AutoKeys.SIZE_2016, size, 0);
+        keys().put(AutoClusterKeys.SIZE_2016, size, 0);
     }
 
     private RemoteKeySpace keys() {

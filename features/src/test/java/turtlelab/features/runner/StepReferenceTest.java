@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.commons.support.ReflectionSupport;
-import turtlelab.features.steps.Doc;
+import turtlelab.features.steps.StepDoc;
 
 /** Generates the manual's step reference; {@code -Ddocs.update} writes it. */
 class StepReferenceTest {
@@ -47,7 +47,7 @@ class StepReferenceTest {
     void everyStepOfTheLibraryIsListed() {
         var defined =
                 ReflectionSupport.findAllClassesInPackage(
-                                Doc.class.getPackageName(), _ -> true, _ -> true)
+                                StepDoc.class.getPackageName(), _ -> true, _ -> true)
                         .stream()
                         .flatMap(it -> Stream.of(it.getDeclaredMethods()))
                         .flatMap(

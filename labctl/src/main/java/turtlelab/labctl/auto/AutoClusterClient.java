@@ -13,8 +13,8 @@ import turtlelab.common.client.GatewayException;
 import turtlelab.common.client.LivenessProbe;
 import turtlelab.common.client.MembershipStatus;
 import turtlelab.common.client.RemoteKeySpace;
+import turtlelab.common.membership.auto.AutoClusterKeys;
 import turtlelab.common.membership.auto.AutoClusterState;
-import turtlelab.common.membership.auto.AutoKeys;
 import turtlelab.common.membership.auto.DecisionLogEntry;
 import turtlelab.common.membership.auto.StoredKey;
 import turtlelab.drivers.exec.LabException;
@@ -65,7 +65,7 @@ public final class AutoClusterClient {
                                     cluster, new LivenessProbe(Clock.SYSTEM, cluster.config()));
                     var decision =
                             stored.stream()
-                                    .filter(it -> it.key().equals(AutoKeys.NOW))
+                                    .filter(it -> it.key().equals(AutoClusterKeys.NOW))
                                     .findFirst()
                                     .flatMap(it -> DecisionLogEntry.read(it.value()));
                     return new Snapshot(
@@ -81,7 +81,7 @@ public final class AutoClusterClient {
         var all =
                 execute(
                         () ->
-                                keys.under(AutoKeys.LOG).stream()
+                                keys.under(AutoClusterKeys.LOG).stream()
                                         .flatMap(it -> DecisionLogEntry.read(it.value()).stream())
                                         .toList());
         return all.subList(Math.max(0, all.size() - max), all.size());
@@ -89,25 +89,26 @@ public final class AutoClusterClient {
 
     /** Sets the desired number of members, in the key that mgmt uses. */
     public void size(int size) throws InterruptedException {
-        put(AutoKeys.SIZE_2016, "" + size);
+        put(AutoClusterKeys.SIZE_2016, "" + size);
     }
 
     public void pause(String reason) throws InterruptedException {
-        put(AutoKeys.PAUSED, reason);
+        put(AutoClusterKeys.PAUSED, reason);
     }
 
     public void resume() throws InterruptedException {
-        delete(AutoKeys.PAUSED);
+        delete(AutoClusterKeys.PAUSED);
     }
 
     /** Bars the host from membership until it is allowed to volunteer again. */
     public void revoke(String host) throws InterruptedException {
-        put(AutoKeys.REVOKED + host, "");
+        put(AutoClusterKeys.REVOKED + host, "");
     }
 
     /** Makes the host eligible again, and clears its penalties. */
     public void volunteer(String host) throws InterruptedException {
-        for (var mark : List.of(AutoKeys.REVOKED, AutoKeys.PENALTY, AutoKeys.FLAPS)) {
+        for (var mark :
+                List.of(AutoClusterKeys.REVOKED, AutoClusterKeys.PENALTY, AutoClusterKeys.FLAPS)) {
             delete(mark + host);
         }
     }
@@ -130,7 +131,7 @@ public final class AutoClusterClient {
 
     private List<StoredKey> stored() throws IOException, GatewayException {
         var stored = new ArrayList<StoredKey>();
-        for (var prefix : List.of(AutoKeys.MGMT, AutoKeys.OWN)) {
+        for (var prefix : List.of(AutoClusterKeys.MGMT, AutoClusterKeys.OWN)) {
             for (var item : keys.under(prefix)) {
                 stored.add(
                         new StoredKey(item.key(), item.value(), item.created(), item.modified()));

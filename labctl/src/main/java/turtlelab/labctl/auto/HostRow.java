@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import turtlelab.common.client.MembershipStatus;
+import turtlelab.common.membership.auto.AutoClusterKeys;
 import turtlelab.common.membership.auto.AutoClusterState;
-import turtlelab.common.membership.auto.AutoKeys;
 import turtlelab.common.membership.auto.StoredKey;
 import turtlelab.common.membership.auto.Volunteer;
 
@@ -30,8 +30,8 @@ public record HostRow(
         names.addAll(cluster.flags().revoked());
         names.addAll(cluster.flags().penalised());
         keys.stream()
-                .filter(it -> it.key().startsWith(AutoKeys.NAME))
-                .forEach(it -> names.add(it.key().substring(AutoKeys.NAME.length())));
+                .filter(it -> it.key().startsWith(AutoClusterKeys.NAME))
+                .forEach(it -> names.add(it.key().substring(AutoClusterKeys.NAME.length())));
         var rows = new ArrayList<HostRow>();
         for (var name : names) {
             rows.add(row(name, cluster, status));

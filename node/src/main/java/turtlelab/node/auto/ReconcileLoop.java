@@ -9,8 +9,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import turtlelab.common.membership.auto.AutoClusterKeys;
 import turtlelab.common.membership.auto.AutoClusterState;
-import turtlelab.common.membership.auto.AutoKeys;
 import turtlelab.common.membership.auto.DecisionLogEntry;
 import turtlelab.common.membership.auto.MemberTracker;
 import turtlelab.common.membership.auto.PlanAction;
@@ -172,7 +172,7 @@ public final class ReconcileLoop implements AutoCloseable {
                 DecisionLogEntry.describe(decision.step()),
                 decision.why());
         if (!(decision.step() instanceof ReconcileStep.TransferLeader)) {
-            var note = new PlanAction.KeyOp.Put(AutoKeys.NOW, text);
+            var note = new PlanAction.KeyOp.Put(AutoClusterKeys.NOW, text);
             executor.execute(new PlanAction.Write(List.of(note), List.of()), term)
                     .ifPresent(why -> LOG.debug("decision not published: {}", why));
         }

@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import turtlelab.common.membership.auto.AutoKeys;
+import turtlelab.common.membership.auto.AutoClusterKeys;
 import turtlelab.common.membership.auto.MemberTracker.Observation;
 import turtlelab.common.membership.auto.ObservedMember;
 import turtlelab.common.membership.auto.StoredKey;
@@ -28,7 +28,7 @@ record ReconcilerView(StateView state, RaftStatus status) {
     /** All keys of automatic clustering. */
     List<StoredKey> keys() {
         var keys = new ArrayList<StoredKey>();
-        for (var prefix : List.of(AutoKeys.MGMT, AutoKeys.OWN)) {
+        for (var prefix : List.of(AutoClusterKeys.MGMT, AutoClusterKeys.OWN)) {
             keys.addAll(under(prefix));
         }
         return keys;

@@ -13,7 +13,7 @@ import turtlelab.node.base.ClusterId;
 import turtlelab.node.base.DataLossException;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.wal.Wal;
-import turtlelab.node.storage.Provenance;
+import turtlelab.node.storage.StateFileOrigin;
 import turtlelab.node.storage.Storage;
 
 /**
@@ -64,7 +64,7 @@ public final class DataDirValidator {
         checkComplete(state);
         if (forced || state.provenance().isEmpty()) {
             state.setProvenance(
-                    new Provenance(
+                    new StateFileOrigin(
                             identity.cluster(), identity.member(), state.metadata().index()));
             state.commit(state.metadata());
             state.sync();

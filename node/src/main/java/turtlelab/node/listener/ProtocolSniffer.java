@@ -164,7 +164,7 @@ final class ProtocolSniffer implements AutoCloseable {
             route.receiver()
                     .accept(new AcceptedConnection(connection.channel(), connection.prefix()));
         } catch (IOException | RuntimeException e) {
-            LOG.warn("A server behind this port could not take a connection: {}", e.toString());
+            LOG.warn("cannot hand a connection to the gRPC or HTTP server: {}", e.toString());
             drop(connection.channel());
         }
     }

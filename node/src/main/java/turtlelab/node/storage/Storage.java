@@ -54,7 +54,7 @@ public final class Storage implements AutoCloseable {
     private final StorageTable metaTable;
     private final SyncPins syncPins;
     private volatile long liveBytes;
-    private volatile Optional<Provenance> provenance;
+    private volatile Optional<StateFileOrigin> provenance;
     private final AtomicInteger users = new AtomicInteger(1);
 
     private Storage(@Nullable StorageLocation location, MVStore store, SnapshotMetadata found) {
@@ -63,7 +63,7 @@ public final class Storage implements AutoCloseable {
         store.setVersionsToKeep(0);
         this.metaTable = new StorageTable(open(store, INTERNAL_PREFIX + "meta"));
         this.provenance =
-                Optional.ofNullable(metaTable.get(PROVENANCE_KEY)).map(Provenance::decoded);
+                Optional.ofNullable(metaTable.get(PROVENANCE_KEY)).map(StateFileOrigin::decoded);
         this.syncPins = new SyncPins(store, found);
         this.liveBytes = size().inUse();
     }
@@ -135,12 +135,12 @@ public final class Storage implements AutoCloseable {
     }
 
     /** Empty for a new or restored file, and for one of an earlier build. Any thread. */
-    public Optional<Provenance> provenance() {
+    public Optional<StateFileOrigin> provenance() {
         return provenance;
     }
 
     /** Written by the next commit. */
-    public void setProvenance(Provenance next) {
+    public void setProvenance(StateFileOrigin next) {
         metaTable.put(PROVENANCE_KEY, next.encoded());
         provenance = Optional.of(next);
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
-import turtlelab.common.membership.auto.AutoKeys;
+import turtlelab.common.membership.auto.AutoClusterKeys;
 import turtlelab.common.membership.auto.PlanAction;
 import turtlelab.common.membership.auto.ReconcileStep;
 import turtlelab.common.membership.auto.StoredKey;
@@ -19,7 +19,7 @@ import turtlelab.node.replica.FakeReplica;
  * Tests that a leader's decision applies only in its own term, and only if the keys are unchanged.
  */
 class ReconcileExecutorTest {
-    private static final String PENALTY = AutoKeys.PENALTY + "h3";
+    private static final String PENALTY = AutoClusterKeys.PENALTY + "h3";
 
     private final FakeReplica replica = new FakeReplica();
     private final ReconcileExecutor executor =

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import turtlelab.common.membership.auto.AutoKeys;
+import turtlelab.common.membership.auto.AutoClusterKeys;
 import turtlelab.common.membership.auto.DecisionLogEntry;
 import turtlelab.common.membership.auto.ReconcilePolicy;
 import turtlelab.node.base.TimeSource;
@@ -41,7 +41,7 @@ class ReconcileLoopTest {
     private List<Long> termsOfDecisions() {
         return new ReconcilerView(replica.state(), replica.status())
                 .keys().stream()
-                        .filter(it -> it.key().equals(AutoKeys.NOW))
+                        .filter(it -> it.key().equals(AutoClusterKeys.NOW))
                         .flatMap(it -> DecisionLogEntry.read(it.value()).stream())
                         .map(DecisionLogEntry::term)
                         .toList();

@@ -68,8 +68,8 @@ class StateSnapshotTest {
 
     @Test
     void anInstalledSnapshotKeepsTheOwnerAndRecordsItsIndex() throws IOException {
-        var own = new Provenance(new ClusterId(7), new MemberId(2), 0);
-        leader.setProvenance(new Provenance(new ClusterId(7), new MemberId(1), 0));
+        var own = new StateFileOrigin(new ClusterId(7), new MemberId(2), 0);
+        leader.setProvenance(new StateFileOrigin(new ClusterId(7), new MemberId(1), 0));
         follower.setProvenance(own);
 
         follower = installed(snapshot(leader, 777));

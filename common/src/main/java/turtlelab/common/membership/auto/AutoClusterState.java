@@ -57,13 +57,13 @@ public record AutoClusterState(
         }
     }
 
-    /** Reads all keys under {@link AutoKeys#MGMT} and {@link AutoKeys#OWN}. */
+    /** Reads all keys under {@link AutoClusterKeys#MGMT} and {@link AutoClusterKeys#OWN}. */
     public static AutoClusterState of(List<StoredKey> stored) {
-        var zones = values(stored, AutoKeys.ZONE);
-        var revoked = values(stored, AutoKeys.REVOKED).keySet();
+        var zones = values(stored, AutoClusterKeys.ZONE);
+        var revoked = values(stored, AutoClusterKeys.REVOKED).keySet();
         var volunteers = new ArrayList<Volunteer>();
         for (var entry : stored) {
-            var host = host(entry, AutoKeys.VOLUNTEER);
+            var host = host(entry, AutoClusterKeys.VOLUNTEER);
             if (host.isPresent() && !revoked.contains(host.get())) {
                 var zone = zones.getOrDefault(host.get(), "");
                 var urls = urls(entry.value());
@@ -71,17 +71,18 @@ public record AutoClusterState(
             }
         }
         var nominated = new HashMap<String, List<String>>();
-        values(stored, AutoKeys.NOMINATED).forEach((host, urls) -> nominated.put(host, urls(urls)));
+        values(stored, AutoClusterKeys.NOMINATED)
+                .forEach((host, urls) -> nominated.put(host, urls(urls)));
         return new AutoClusterState(
                 volunteers,
                 nominated,
                 flags(stored, revoked),
                 IdealSize.among(stored),
                 stored.stream()
-                        .filter(it -> it.key().equals(AutoKeys.PAUSED))
+                        .filter(it -> it.key().equals(AutoClusterKeys.PAUSED))
                         .map(StoredKey::value)
                         .findFirst(),
-                values(stored, AutoKeys.LOG).keySet().stream()
+                values(stored, AutoClusterKeys.LOG).keySet().stream()
                         .max(Comparator.naturalOrder())
                         .map(AutoClusterState::number)
                         .orElse(0L));
@@ -89,12 +90,12 @@ public record AutoClusterState(
 
     private static HostFlags flags(List<StoredKey> stored, Set<String> revoked) {
         var flaps = new HashMap<String, Integer>();
-        values(stored, AutoKeys.FLAPS)
+        values(stored, AutoClusterKeys.FLAPS)
                 .forEach((host, text) -> flaps.put(host, (int) Math.min(number(text), 1_000)));
         return new HostFlags(
                 revoked,
-                values(stored, AutoKeys.START).keySet(),
-                values(stored, AutoKeys.PENALTY).keySet(),
+                values(stored, AutoClusterKeys.START).keySet(),
+                values(stored, AutoClusterKeys.PENALTY).keySet(),
                 flaps);
     }
 

@@ -29,7 +29,8 @@ public record DecisionLogEntry(
     }
 
     /**
-     * Encodes the leader's current decision for {@link AutoKeys#NOW}, without a sequence number.
+     * Encodes the leader's current decision for {@link AutoClusterKeys#NOW}, without a sequence
+     * number.
      */
     public static String encodeCurrent(long term, ReconcileDecision decision) {
         return Json.write(

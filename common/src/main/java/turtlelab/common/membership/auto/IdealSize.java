@@ -25,7 +25,7 @@ public record IdealSize(
 
     private static final Pattern NUMBER = Pattern.compile("[+-]?[0-9]{1,18}");
     private static final Set<String> KEYS =
-            Set.of(AutoKeys.SIZE, AutoKeys.SIZE_2016, AutoKeys.SIZE_2018);
+            Set.of(AutoClusterKeys.SIZE, AutoClusterKeys.SIZE_2016, AutoClusterKeys.SIZE_2018);
 
     /** Determines the size from the keys of automatic clustering. */
     public static IdealSize among(List<StoredKey> stored) {
@@ -98,6 +98,6 @@ public record IdealSize(
 
     /** Whether the leader has yet to record it as the accepted size. */
     boolean isPending() {
-        return !key.isEmpty() && !key.equals(AutoKeys.SIZE);
+        return !key.isEmpty() && !key.equals(AutoClusterKeys.SIZE);
     }
 }

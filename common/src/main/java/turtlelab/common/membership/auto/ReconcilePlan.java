@@ -35,18 +35,20 @@ public final class ReconcilePlan {
             case ReconcileStep.AcceptSize(var size) ->
                     List.of(
                             new PlanAction.Write(
-                                    List.of(new KeyOp.Put(AutoKeys.SIZE, "" + size), entry()),
+                                    List.of(
+                                            new KeyOp.Put(AutoClusterKeys.SIZE, "" + size),
+                                            entry()),
                                     input.state().size().asRead()));
             case ReconcileStep.Forget(var host) ->
-                    List.of(write(new KeyOp.Delete(AutoKeys.NOMINATED + host), entry()));
+                    List.of(write(new KeyOp.Delete(AutoClusterKeys.NOMINATED + host), entry()));
             case ReconcileStep.Nominate(var volunteer) ->
                     List.of(
                             write(
                                     new KeyOp.Put(
-                                            AutoKeys.NOMINATED + volunteer.name(),
+                                            AutoClusterKeys.NOMINATED + volunteer.name(),
                                             String.join(",", volunteer.peerUrls())),
                                     new KeyOp.PutWithTtl(
-                                            AutoKeys.START + volunteer.name(),
+                                            AutoClusterKeys.START + volunteer.name(),
                                             "" + term,
                                             input.policy().startTimeout())),
                             new PlanAction.Change(decision.step()),
@@ -54,7 +56,7 @@ public final class ReconcilePlan {
             case ReconcileStep.Promote(var _, var host) ->
                     List.of(
                             new PlanAction.Change(decision.step()),
-                            write(new KeyOp.Delete(AutoKeys.START + host), entry()));
+                            write(new KeyOp.Delete(AutoClusterKeys.START + host), entry()));
             case ReconcileStep.TransferLeader(var to, var _) ->
                     List.of(write(entry()), new PlanAction.Transfer(to));
             case ReconcileStep.Remove remove -> removal(remove);
@@ -69,19 +71,19 @@ public final class ReconcilePlan {
             actions.add(
                     write(
                             new KeyOp.PutWithTtl(
-                                    AutoKeys.PENALTY + remove.host(),
+                                    AutoClusterKeys.PENALTY + remove.host(),
                                     "" + flaps,
                                     ReconcilePolicy.penalty(flaps)),
                             new KeyOp.PutWithTtl(
-                                    AutoKeys.FLAPS + remove.host(),
+                                    AutoClusterKeys.FLAPS + remove.host(),
                                     "" + flaps,
                                     ReconcilePolicy.FLAP_TTL)));
         }
         actions.add(new PlanAction.Change(remove));
         actions.add(
                 write(
-                        new KeyOp.Delete(AutoKeys.NOMINATED + remove.host()),
-                        new KeyOp.Delete(AutoKeys.START + remove.host()),
+                        new KeyOp.Delete(AutoClusterKeys.NOMINATED + remove.host()),
+                        new KeyOp.Delete(AutoClusterKeys.START + remove.host()),
                         entry(),
                         deleteOldEntry()));
         return actions;
@@ -107,6 +109,6 @@ public final class ReconcilePlan {
     }
 
     private static String key(long number) {
-        return AutoKeys.LOG + "%010d".formatted(number);
+        return AutoClusterKeys.LOG + "%010d".formatted(number);
     }
 }

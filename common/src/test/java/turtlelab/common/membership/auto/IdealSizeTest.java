@@ -21,11 +21,11 @@ class IdealSizeTest {
 
     @Test
     void bothOfMgmtsKeysCountAndTheNewestWins() {
-        var old = key(AutoKeys.SIZE_2016, "3", 7);
-        var later = key(AutoKeys.SIZE_2018, "7", 8);
+        var old = key(AutoClusterKeys.SIZE_2016, "3", 7);
+        var later = key(AutoClusterKeys.SIZE_2018, "7", 8);
         assertThat(IdealSize.among(List.of(old)).wanted()).isEqualTo(3);
         assertThat(IdealSize.among(List.of(later, old)).wanted()).isEqualTo(7);
-        assertThat(IdealSize.among(List.of(old, later)).key()).isEqualTo(AutoKeys.SIZE_2018);
+        assertThat(IdealSize.among(List.of(old, later)).key()).isEqualTo(AutoClusterKeys.SIZE_2018);
     }
 
     /** mgmt truncated 65539 to 3, and 65536 to 0, which shut the cluster down. */
@@ -41,11 +41,11 @@ class IdealSizeTest {
         "99999999999999999999,is not a number of members"
     })
     void anInvalidSizeIsReportedAndIgnored(String invalid, String error) {
-        var held = key(AutoKeys.SIZE, "3", 7);
-        var size = IdealSize.among(List.of(held, key(AutoKeys.SIZE_2016, invalid, 9)));
+        var held = key(AutoClusterKeys.SIZE, "3", 7);
+        var size = IdealSize.among(List.of(held, key(AutoClusterKeys.SIZE_2016, invalid, 9)));
         assertThat(size.wanted()).isEqualTo(3);
         assertThat(size.error().orElseThrow())
-                .startsWith(AutoKeys.SIZE_2016)
+                .startsWith(AutoClusterKeys.SIZE_2016)
                 .contains(error)
                 .contains("use 1 to 65535");
     }

@@ -16,8 +16,8 @@ class MemberChooserTest {
     private static final AutoClusterState STATE =
             AutoClusterState.of(
                     List.of(
-                            new StoredKey(AutoKeys.FLAPS + "b", "4", 1, 1),
-                            new StoredKey(AutoKeys.FLAPS + "a", "1", 1, 1)));
+                            new StoredKey(AutoClusterKeys.FLAPS + "b", "4", 1, 1),
+                            new StoredKey(AutoClusterKeys.FLAPS + "a", "1", 1, 1)));
 
     @ParameterizedTest
     @CsvSource({

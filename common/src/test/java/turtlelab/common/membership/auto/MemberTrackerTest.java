@@ -56,7 +56,8 @@ class MemberTrackerTest {
     @Test
     void stableTimeResetsWhenTheDesiredStateChanges() {
         assertThat(at(5).stableFor()).isEqualTo(Duration.ZERO);
-        clusterState = AutoClusterState.of(List.of(new StoredKey(AutoKeys.SIZE_2016, "3", 1, 1)));
+        clusterState =
+                AutoClusterState.of(List.of(new StoredKey(AutoClusterKeys.SIZE_2016, "3", 1, 1)));
         assertThat(at(8).stableFor()).isEqualTo(Duration.ZERO);
         assertThat(at(9).stableFor()).isEqualTo(Duration.ofSeconds(1));
     }

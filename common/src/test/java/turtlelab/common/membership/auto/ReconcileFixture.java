@@ -24,19 +24,19 @@ final class ReconcileFixture {
     }
 
     ReconcileFixture size(int size) {
-        return key(AutoKeys.SIZE, "" + size);
+        return key(AutoClusterKeys.SIZE, "" + size);
     }
 
     ReconcileFixture offers(String... hosts) {
         for (var host : hosts) {
-            key(AutoKeys.VOLUNTEER + host, url(host));
+            key(AutoClusterKeys.VOLUNTEER + host, url(host));
         }
         return this;
     }
 
     ReconcileFixture nominated(String... hosts) {
         for (var host : hosts) {
-            key(AutoKeys.NOMINATED + host, url(host));
+            key(AutoClusterKeys.NOMINATED + host, url(host));
         }
         return this;
     }

@@ -25,8 +25,9 @@ class ReconcilePlanTest {
         var calls = plan(new ReconcileFixture().size(3).members("h1").offers("h1", "h2"));
         assertThat(ops(calls.getFirst()))
                 .containsExactly(
-                        new KeyOp.Put(AutoKeys.NOMINATED + "h2", ReconcileFixture.url("h2")),
-                        new KeyOp.PutWithTtl(AutoKeys.START + "h2", "7", Duration.ofSeconds(30)));
+                        new KeyOp.Put(AutoClusterKeys.NOMINATED + "h2", ReconcileFixture.url("h2")),
+                        new KeyOp.PutWithTtl(
+                                AutoClusterKeys.START + "h2", "7", Duration.ofSeconds(30)));
         assertThat(calls.get(1)).isInstanceOf(PlanAction.Change.class);
         var entry = (KeyOp.Put) ops(calls.get(2)).getFirst();
         assertThat(entry.key()).isEqualTo("/_lab/auto/log/0000000001");
@@ -46,13 +47,15 @@ class ReconcilePlanTest {
     @Test
     void aFailedHostIsPenalisedBeforeItIsRemoved() {
         var builder = new ReconcileFixture().size(3).members("h1", "h2").silent("h3", State.DEAD);
-        var calls = plan(builder.offers("h1", "h2").key(AutoKeys.FLAPS + "h3", "2"));
+        var calls = plan(builder.offers("h1", "h2").key(AutoClusterKeys.FLAPS + "h3", "2"));
         assertThat(ops(calls.getFirst()))
                 .contains(
-                        new KeyOp.PutWithTtl(AutoKeys.PENALTY + "h3", "3", Duration.ofMinutes(2)),
-                        new KeyOp.PutWithTtl(AutoKeys.FLAPS + "h3", "3", Duration.ofHours(1)));
+                        new KeyOp.PutWithTtl(
+                                AutoClusterKeys.PENALTY + "h3", "3", Duration.ofMinutes(2)),
+                        new KeyOp.PutWithTtl(
+                                AutoClusterKeys.FLAPS + "h3", "3", Duration.ofHours(1)));
         assertThat(calls.get(1)).isInstanceOf(PlanAction.Change.class);
-        assertThat(ops(calls.get(2))).contains(new KeyOp.Delete(AutoKeys.NOMINATED + "h3"));
+        assertThat(ops(calls.get(2))).contains(new KeyOp.Delete(AutoClusterKeys.NOMINATED + "h3"));
     }
 
     @Test
@@ -69,16 +72,16 @@ class ReconcilePlanTest {
         var builder =
                 new ReconcileFixture()
                         .size(3)
-                        .key(AutoKeys.SIZE_2016, "5")
+                        .key(AutoClusterKeys.SIZE_2016, "5")
                         .members("h1")
                         .offers("h1");
         var write = (PlanAction.Write) plan(builder).getFirst();
-        assertThat(write.ops()).contains(new KeyOp.Put(AutoKeys.SIZE, "5"));
+        assertThat(write.ops()).contains(new KeyOp.Put(AutoClusterKeys.SIZE, "5"));
         assertThat(write.conditions())
                 .containsExactlyInAnyOrder(
-                        new PlanAction.Unchanged(AutoKeys.SIZE, 2),
-                        new PlanAction.Unchanged(AutoKeys.SIZE_2016, 3),
-                        new PlanAction.Unchanged(AutoKeys.SIZE_2018, 0));
+                        new PlanAction.Unchanged(AutoClusterKeys.SIZE, 2),
+                        new PlanAction.Unchanged(AutoClusterKeys.SIZE_2016, 3),
+                        new PlanAction.Unchanged(AutoClusterKeys.SIZE_2018, 0));
     }
 
     @Test
@@ -102,7 +105,7 @@ class ReconcilePlanTest {
     @Test
     void theJournalKeepsTwoHundredDecisions() {
         var builder = new ReconcileFixture().size(2).members("h1", "h2", "h3").offers("h1", "h2");
-        builder.key(AutoKeys.LOG + "0000000250", "{}");
+        builder.key(AutoClusterKeys.LOG + "0000000250", "{}");
         var ops = ops(plan(builder).getLast());
         assertThat(ops.stream().map(KeyOp::key))
                 .contains("/_lab/auto/log/0000000251", "/_lab/auto/log/0000000050");

@@ -41,7 +41,7 @@ class ReconcilerTest {
         @Test
         void withoutAFreeVolunteerItNamesThePenalisedHosts() {
             var builder = new ReconcileFixture().size(3).members("h1").offers("h1", "h2");
-            var decision = builder.key(AutoKeys.PENALTY + "h2", "1").decide();
+            var decision = builder.key(AutoClusterKeys.PENALTY + "h2", "1").decide();
             assertThat(decision.step()).isEqualTo(new ReconcileStep.Settled());
             assertThat(decision.why())
                     .isEqualTo("1 of 3 members; no volunteer is free (in backoff: h2)");
@@ -50,7 +50,8 @@ class ReconcilerTest {
         @Test
         void aRevokedVolunteerIsNotNominated() {
             var builder = new ReconcileFixture().size(3).members("h1").offers("h1", "h2", "h3");
-            assertThat(builder.key(AutoKeys.REVOKED + "h2", "").step()).isEqualTo("nominate h3");
+            assertThat(builder.key(AutoClusterKeys.REVOKED + "h2", "").step())
+                    .isEqualTo("nominate h3");
         }
     }
 
@@ -60,7 +61,7 @@ class ReconcilerTest {
                 new ReconcileFixture().size(3).members("h1").offers("h1", "h2", "h3");
 
         private ReconcileFixture starting() {
-            return builder.nominated("h2").key(AutoKeys.START + "h2", "1");
+            return builder.nominated("h2").key(AutoClusterKeys.START + "h2", "1");
         }
 
         @Test
@@ -91,7 +92,9 @@ class ReconcilerTest {
         @Test
         void isWithdrawnAtOnceWhenItsHostIsGone() {
             var builder = new ReconcileFixture().size(3).members("h1").offers("h1", "h3");
-            builder.nominated("h2").key(AutoKeys.START + "h2", "1").learner("h2", true, true);
+            builder.nominated("h2")
+                    .key(AutoClusterKeys.START + "h2", "1")
+                    .learner("h2", true, true);
             assertThat(builder.decide().why()).isEqualTo("h2 has deregistered");
             assertThat(builder.step()).isEqualTo("withdraw h2");
         }
@@ -109,7 +112,9 @@ class ReconcilerTest {
             var crowded =
                     new ReconcileFixture().size(5).members("h1", "h2").silent("h3", State.DEAD);
             crowded.silent("h4", State.DEAD).offers("h1", "h2", "h3", "h4", "h5");
-            crowded.nominated("h5").key(AutoKeys.START + "h5", "1").learner("h5", true, true);
+            crowded.nominated("h5")
+                    .key(AutoClusterKeys.START + "h5", "1")
+                    .learner("h5", true, true);
             assertThat(crowded.step()).isEqualTo("hold");
             assertThat(crowded.decide().why()).contains("the quorum is lost");
         }
@@ -267,7 +272,7 @@ class ReconcilerTest {
     @Test
     void whilePausedNothingIsDone() {
         var builder = new ReconcileFixture().size(3).members("h1").offers("h1", "h2");
-        var decision = builder.key(AutoKeys.PAUSED, "workshop break").decide();
+        var decision = builder.key(AutoClusterKeys.PAUSED, "workshop break").decide();
         assertThat(decision.step()).isEqualTo(new ReconcileStep.Hold());
         assertThat(decision.why()).isEqualTo("paused: workshop break");
     }
@@ -295,7 +300,7 @@ class ReconcilerTest {
         var builder =
                 new ReconcileFixture()
                         .size(3)
-                        .key(AutoKeys.SIZE_2016, "5")
+                        .key(AutoClusterKeys.SIZE_2016, "5")
                         .members("h1")
                         .offers("h1");
         assertThat(builder.step()).isEqualTo("size 5");
@@ -315,6 +320,6 @@ class ReconcilerTest {
     void aNominationThatIsStillStartingIsCarriedThrough() {
         var builder =
                 new ReconcileFixture().size(3).members("h1").offers("h1", "h2").nominated("h2");
-        assertThat(builder.key(AutoKeys.START + "h2", "4").step()).isEqualTo("nominate h2");
+        assertThat(builder.key(AutoClusterKeys.START + "h2", "4").step()).isEqualTo("nominate h2");
     }
 }

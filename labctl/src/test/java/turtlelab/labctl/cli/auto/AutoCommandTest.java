@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.RemoteKeySpace;
-import turtlelab.common.membership.auto.AutoKeys;
+import turtlelab.common.membership.auto.AutoClusterKeys;
 import turtlelab.etcdctl.fixture.EtcdProcess;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
@@ -33,14 +33,14 @@ class AutoCommandTest {
         keys =
                 new RemoteKeySpace(
                         new GatewayCluster(List.of(etcd.clientUrl()), Duration.ofSeconds(5)));
-        keys.put(AutoKeys.NOMINATED + "h1", peer(1), 0);
+        keys.put(AutoClusterKeys.NOMINATED + "h1", peer(1), 0);
         for (int number = 1; number <= 3; number++) {
-            keys.put(AutoKeys.NAME + "h" + number, "mark", 0);
-            keys.put(AutoKeys.VOLUNTEER + "h" + number, peer(number), 0);
+            keys.put(AutoClusterKeys.NAME + "h" + number, "mark", 0);
+            keys.put(AutoClusterKeys.VOLUNTEER + "h" + number, peer(number), 0);
         }
-        keys.put(AutoKeys.NAME + "h4", "mark", 0);
-        keys.put(AutoKeys.PENALTY + "h3", "2", 0);
-        keys.put(AutoKeys.FLAPS + "h3", "2", 0);
+        keys.put(AutoClusterKeys.NAME + "h4", "mark", 0);
+        keys.put(AutoClusterKeys.PENALTY + "h3", "2", 0);
+        keys.put(AutoClusterKeys.FLAPS + "h3", "2", 0);
     }
 
     @AfterAll
@@ -65,7 +65,7 @@ class AutoCommandTest {
 
     @Test
     void theHostsAreListedWithTheirStates() throws Exception {
-        keys.put(AutoKeys.SIZE_2018, "3", 0);
+        keys.put(AutoClusterKeys.SIZE_2018, "3", 0);
         var status = auto("status");
         assertThat(status.exitCode()).isEqualTo(5);
         assertThat(status.out())
@@ -81,12 +81,12 @@ class AutoCommandTest {
     /** A nomination lingers briefly after its member is removed. */
     @Test
     void aHostWhoseTimeToStartIsOverIsNotNominatedAnyMore() throws Exception {
-        keys.put(AutoKeys.NOMINATED + "h2", peer(2), 0);
+        keys.put(AutoClusterKeys.NOMINATED + "h2", peer(2), 0);
         assertThat(auto("status").out()).containsPattern("h2 +volunteer");
-        keys.put(AutoKeys.START + "h2", "2", 0);
+        keys.put(AutoClusterKeys.START + "h2", "2", 0);
         assertThat(auto("status").out()).containsPattern("h2 +nominated");
-        keys.delete(AutoKeys.START + "h2");
-        keys.delete(AutoKeys.NOMINATED + "h2");
+        keys.delete(AutoClusterKeys.START + "h2");
+        keys.delete(AutoClusterKeys.NOMINATED + "h2");
     }
 
     @Test
@@ -96,17 +96,17 @@ class AutoCommandTest {
         assertThat(two.out()).isEqualTo("2\n");
         assertThat(two.err())
                 .contains("the desired size is set", "hint: 2 members are worse than 1");
-        assertThat(keys.get(AutoKeys.SIZE_2016).orElseThrow().value()).isEqualTo("2");
+        assertThat(keys.get(AutoClusterKeys.SIZE_2016).orElseThrow().value()).isEqualTo("2");
         for (var nonsense : List.of("0", "many", "65539")) {
             var refused = auto("size", nonsense);
             assertThat(refused.exitCode()).isEqualTo(1);
             assertThat(refused.err()).contains("use 1 to 65535");
         }
-        assertThat(keys.get(AutoKeys.SIZE_2016).orElseThrow().value()).isEqualTo("2");
-        keys.put(AutoKeys.SIZE_2016, "65539", 0);
+        assertThat(keys.get(AutoClusterKeys.SIZE_2016).orElseThrow().value()).isEqualTo("2");
+        keys.put(AutoClusterKeys.SIZE_2016, "65539", 0);
         var size = auto("size");
         assertThat(size.err()).contains("ignored: /_mgmt/idealClusterSize: 65539 members");
-        keys.put(AutoKeys.SIZE_2016, "3", 0);
+        keys.put(AutoClusterKeys.SIZE_2016, "3", 0);
     }
 
     @Test
@@ -123,9 +123,9 @@ class AutoCommandTest {
     @Test
     void aPauseKeepsItsReasonUntilResumed() throws Exception {
         assertThat(auto("pause", "a", "break").exitCode()).isZero();
-        assertThat(keys.get(AutoKeys.PAUSED).orElseThrow().value()).isEqualTo("a break");
+        assertThat(keys.get(AutoClusterKeys.PAUSED).orElseThrow().value()).isEqualTo("a break");
         assertThat(auto("resume").exitCode()).isZero();
-        assertThat(keys.get(AutoKeys.PAUSED)).isEmpty();
+        assertThat(keys.get(AutoClusterKeys.PAUSED)).isEmpty();
     }
 
     @Test
@@ -133,8 +133,8 @@ class AutoCommandTest {
         var entry =
                 "{\"number\":7,\"term\":2,\"did\":\"nominate h2\",\"why\":\"1 of 3 members\","
                         + "\"members\":1,\"wanted\":3,\"guard\":\"1 voter needs 1\"}";
-        keys.put(AutoKeys.LOG + "0000000007", entry, 0);
-        keys.put(AutoKeys.NOW, entry, 0);
+        keys.put(AutoClusterKeys.LOG + "0000000007", entry, 0);
+        keys.put(AutoClusterKeys.NOW, entry, 0);
         assertThat(auto("history").out()).containsPattern("7 +2 +nominate h2 +1 +3 +1 of 3");
         assertThat(auto("history", "--json").out()).contains("\"did\":\"nominate h2\"");
         assertThat(auto("explain").out())

@@ -20,7 +20,7 @@ import turtlelab.common.client.GatewayException;
 import turtlelab.common.client.LoopbackUrls;
 import turtlelab.common.client.RemoteKeySpace;
 import turtlelab.common.client.RemoteMember;
-import turtlelab.common.membership.auto.AutoKeys;
+import turtlelab.common.membership.auto.AutoClusterKeys;
 import turtlelab.node.app.auto.ServerLauncher.Server;
 import turtlelab.node.app.auto.ServerLauncher.StartMode;
 
@@ -195,10 +195,10 @@ public final class AutoClusterHost implements AutoCloseable {
     private void recordBootstrap(RemoteKeySpace keys, List<RemoteMember> members)
             throws IOException, GatewayException {
         var alone = server != null && members.size() == 1 && own(members).isPresent();
-        if (alone && keys.get(AutoKeys.NOMINATED + config.name()).isEmpty()) {
+        if (alone && keys.get(AutoClusterKeys.NOMINATED + config.name()).isEmpty()) {
             var size = "" + config.idealSize();
-            keys.create(AutoKeys.SIZE_2016, size, 0);
-            keys.put(AutoKeys.NOMINATED + config.name(), String.join(",", peers()), 0);
+            keys.create(AutoClusterKeys.SIZE_2016, size, 0);
+            keys.put(AutoClusterKeys.NOMINATED + config.name(), String.join(",", peers()), 0);
         }
     }
 
@@ -235,7 +235,9 @@ public final class AutoClusterHost implements AutoCloseable {
 
     /** A failed start is retried until the start lease expires; then another host is nominated. */
     private void start(List<RemoteMember> members) throws Exception {
-        serverLauncher.archiveData().ifPresent(path -> LOG.info("old data is in {} now", path));
+        serverLauncher
+                .archiveData()
+                .ifPresent(path -> LOG.info("moved the old data directory to {}", path));
         var list =
                 members.stream()
                         .map(it -> it.entry(isOwn(it) ? config.name() : it.hex()))
@@ -261,7 +263,9 @@ public final class AutoClusterHost implements AutoCloseable {
         server = null;
         absences = 0;
         close(old);
-        serverLauncher.archiveData().ifPresent(path -> LOG.info("its data is in {} now", path));
+        serverLauncher
+                .archiveData()
+                .ifPresent(path -> LOG.info("moved the data directory to {}", path));
     }
 
     private static void close(@Nullable Server server) throws Exception {

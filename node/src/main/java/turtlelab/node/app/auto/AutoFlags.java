@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import turtlelab.common.membership.auto.AutoClusterKeys;
 import turtlelab.common.membership.auto.AutoClusterState;
-import turtlelab.common.membership.auto.AutoKeys;
 import turtlelab.common.membership.auto.IdealSize;
 import turtlelab.common.membership.auto.MemberChooser;
 import turtlelab.common.membership.auto.ReconcilePolicy;
@@ -103,10 +103,10 @@ public final class AutoFlags {
                         .map(settings::text)
                         .findFirst()
                         .orElseGet(AutoFlags::localHostname);
-        if (name.equals(AutoKeys.RESERVED_NAME) || !name.matches("[A-Za-z0-9._-]{1,253}")) {
+        if (name.equals(AutoClusterKeys.RESERVED_NAME) || !name.matches("[A-Za-z0-9._-]{1,253}")) {
             throw ConfigException.refused(
                     "--hostname \"%s\" cannot be used: letters, digits, dots and dashes, not %s"
-                            .formatted(name, AutoKeys.RESERVED_NAME));
+                            .formatted(name, AutoClusterKeys.RESERVED_NAME));
         }
         return name;
     }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import turtlelab.common.client.GatewayException;
 import turtlelab.common.client.RemoteKeySpace;
-import turtlelab.common.membership.auto.AutoKeys;
+import turtlelab.common.membership.auto.AutoClusterKeys;
 
 /**
  * A host's keys in the cluster, all under one lease: its name, its offer to be a member, its client
@@ -56,11 +56,11 @@ final class HostRegistration {
             claim(keys);
             claimed = true;
         }
-        var wanted = offers && keys.get(AutoKeys.REVOKED + config.name()).isEmpty();
+        var wanted = offers && keys.get(AutoClusterKeys.REVOKED + config.name()).isEmpty();
         if (wanted && !offered) {
             offer(keys);
         } else if (!wanted && offered) {
-            keys.delete(AutoKeys.VOLUNTEER + config.name());
+            keys.delete(AutoClusterKeys.VOLUNTEER + config.name());
         }
         offered = wanted;
     }
@@ -68,7 +68,7 @@ final class HostRegistration {
     /** The host ID is persistent, so a host that was killed reclaims its own name at once. */
     private void claim(RemoteKeySpace keys)
             throws IOException, GatewayException, NameTakenException {
-        var key = AutoKeys.NAME + config.name();
+        var key = AutoClusterKeys.NAME + config.name();
         if (!keys.create(key, hostId, lease)) {
             lease = 0;
             throw new NameTakenException(config.name());
@@ -79,10 +79,10 @@ final class HostRegistration {
     private void offer(RemoteKeySpace keys) throws IOException, GatewayException {
         var name = config.name();
         if (!config.zone().isEmpty()) {
-            keys.put(AutoKeys.ZONE + name, config.zone(), lease);
+            keys.put(AutoClusterKeys.ZONE + name, config.zone(), lease);
         }
-        keys.put(AutoKeys.ENDPOINTS + name, joined(config.addresses().client()), lease);
-        keys.put(AutoKeys.VOLUNTEER + name, joined(config.addresses().peer()), lease);
+        keys.put(AutoClusterKeys.ENDPOINTS + name, joined(config.addresses().client()), lease);
+        keys.put(AutoClusterKeys.VOLUNTEER + name, joined(config.addresses().peer()), lease);
     }
 
     private static String joined(List<String> urls) {
@@ -104,7 +104,7 @@ final class HostRegistration {
 
     /** Withdraws the offer and keeps the name. */
     void withdraw(RemoteKeySpace keys) throws IOException, GatewayException {
-        keys.delete(AutoKeys.VOLUNTEER + config.name());
+        keys.delete(AutoClusterKeys.VOLUNTEER + config.name());
         offered = false;
     }
 

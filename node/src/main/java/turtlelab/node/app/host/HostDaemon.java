@@ -28,7 +28,7 @@ public final class HostDaemon {
                 host.name(),
                 host.directory());
         LOG.info(
-                "as a member: for clients on {}, for members on {}",
+                "once it is a member, it listens for clients on {} and for peers on {}",
                 config.urls().listenClient(),
                 config.urls().listenPeer());
         config.security().warnings().forEach(LOG::warn);

@@ -40,7 +40,7 @@ public record TokenFlags(String kind, Map<String, String> options, Duration ttl)
                             Duration.ofSeconds(
                                     Math.min(settings.number("auth-token-ttl"), Integer.MAX_VALUE));
                     case "jwt" -> checkedTtl(options);
-                    default -> throw invalid("it begins with simple or jwt");
+                    default -> throw invalid("the token type must be simple or jwt");
                 };
         return new TokenFlags(
                 parts.getFirst(), Map.copyOf(options), ttl.isPositive() ? ttl : DEFAULT_TTL);

@@ -59,7 +59,7 @@ final class StreamRequestReader<Q extends Message> implements AutoCloseable {
                 call.request(next.get());
             }
         } catch (InterruptedException _) {
-            LOG.debug("the call is over");
+            LOG.debug("the streaming call has ended");
         } catch (IOException | BadJsonException e) {
             LOG.debug("cannot read further requests of a stream", e);
         }
@@ -78,7 +78,7 @@ final class StreamRequestReader<Q extends Message> implements AutoCloseable {
 
     private synchronized void begin() throws InterruptedException {
         if (closed) {
-            throw new InterruptedException("the call is over");
+            throw new InterruptedException("the streaming call has ended");
         }
         waiting = true;
     }

@@ -20,7 +20,7 @@ import turtlelab.common.base.Json;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.GatewayException;
 import turtlelab.common.client.RemoteKeySpace;
-import turtlelab.common.membership.auto.AutoKeys;
+import turtlelab.common.membership.auto.AutoClusterKeys;
 
 class HostRegistrationTest {
     private final List<String> puts = new CopyOnWriteArrayList<>();
@@ -61,7 +61,8 @@ class HostRegistrationTest {
 
             host.register(keys, true);
 
-            assertThat(puts).contains(AutoKeys.NAME + "h1", AutoKeys.VOLUNTEER + "h1");
+            assertThat(puts)
+                    .contains(AutoClusterKeys.NAME + "h1", AutoClusterKeys.VOLUNTEER + "h1");
         } finally {
             server.stop(0);
         }

@@ -9,8 +9,8 @@ import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.GatewayException;
 import turtlelab.common.client.RemoteKeySpace;
 import turtlelab.common.client.RemoteMember;
+import turtlelab.common.membership.auto.AutoClusterKeys;
 import turtlelab.common.membership.auto.AutoClusterState;
-import turtlelab.common.membership.auto.AutoKeys;
 import turtlelab.common.membership.auto.StoredKey;
 
 /** A test client that reads an automatic cluster's state from any of several client URLs. */
@@ -52,7 +52,7 @@ record AutoClusterProbe(List<String> clients) {
 
     AutoClusterState state() throws IOException, GatewayException {
         var all = new ArrayList<StoredKey>();
-        for (var prefix : List.of(AutoKeys.MGMT, AutoKeys.OWN)) {
+        for (var prefix : List.of(AutoClusterKeys.MGMT, AutoClusterKeys.OWN)) {
             for (var item : keys().under(prefix)) {
                 all.add(new StoredKey(item.key(), item.value(), item.created(), item.modified()));
             }

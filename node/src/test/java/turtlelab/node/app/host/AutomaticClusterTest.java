@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import turtlelab.common.base.ThoroughMode;
 import turtlelab.common.client.RemoteMember;
-import turtlelab.common.membership.auto.AutoKeys;
+import turtlelab.common.membership.auto.AutoClusterKeys;
 
 /**
  * Tests hosts that form a cluster automatically, with real nodes and leases and short timeouts. The
@@ -171,7 +171,7 @@ class AutomaticClusterTest {
                                     + " own --hostname");
             var client = fixture.host(8, fixture.seeds(), "--no-server");
             var keys = fixture.probe().keys();
-            eventually("h8 is there", () -> keys.get(AutoKeys.NAME + "h8").isPresent());
+            eventually("h8 is there", () -> keys.get(AutoClusterKeys.NAME + "h8").isPresent());
             assertThat(fixture.probe().offers("h8")).isFalse();
             assertThat(client.result()).isNotDone();
 
@@ -249,7 +249,7 @@ class AutomaticClusterTest {
                 fixture.size("3");
                 eventually("nominated", () -> clusterProbe.members().size() == 3);
                 if (phase == Phase.JOINING) {
-                    clusterProbe.keys().put(AutoKeys.PAUSED, "so it gets no vote", 0);
+                    clusterProbe.keys().put(AutoClusterKeys.PAUSED, "so it gets no vote", 0);
                     eventually("started", () -> clusterProbe.learners().equals(List.of(name)));
                 }
                 if (phase == Phase.PROMOTED) {
@@ -259,7 +259,7 @@ class AutomaticClusterTest {
                 clusterProbe
                         .keys()
                         .put("killed", name, 0); // the cluster keeps committing throughout
-                clusterProbe.keys().delete(AutoKeys.PAUSED);
+                clusterProbe.keys().delete(AutoClusterKeys.PAUSED);
                 fixture.awaitVoters("h1", "h2");
                 eventually(
                         "left alone",
@@ -302,7 +302,7 @@ class AutomaticClusterTest {
             leader.kill();
             startBarrier.open();
             eventually("somebody leads", () -> clusterProbe.keys().get("killed").isPresent());
-            clusterProbe.keys().delete(AutoKeys.PAUSED);
+            clusterProbe.keys().delete(AutoClusterKeys.PAUSED);
             fixture.awaitVoters("h2", "h3", "h4");
             eventually("left alone", () -> clusterProbe.state().flags().penalised().contains("h1"));
             assertThat(clusterProbe.keys().get("killed").orElseThrow().value())
@@ -325,7 +325,7 @@ class AutomaticClusterTest {
         fixture.size("4");
         eventually("nominated", () -> clusterProbe.learners().equals(List.of("")));
         if (phase == Phase.JOINING) {
-            clusterProbe.keys().put(AutoKeys.PAUSED, "so it gets no vote", 0);
+            clusterProbe.keys().put(AutoClusterKeys.PAUSED, "so it gets no vote", 0);
         }
         if (phase != Phase.NOMINATED) {
             startBarrier.open();

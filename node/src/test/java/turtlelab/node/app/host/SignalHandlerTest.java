@@ -6,7 +6,7 @@ import static turtlelab.node.base.Eventually.eventually;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.membership.auto.AutoKeys;
+import turtlelab.common.membership.auto.AutoClusterKeys;
 
 /** How a host leaves, with real signals: Ctrl-C once, twice and three times. */
 final class SignalHandlerTest {
@@ -29,7 +29,7 @@ final class SignalHandlerTest {
 
             var hasty = fixture.process(2, LEASE);
             fixture.awaitVoters("h1", "h2");
-            clusterProbe.keys().put(AutoKeys.PAUSED, "so that nobody is let go", 0);
+            clusterProbe.keys().put(AutoClusterKeys.PAUSED, "so that nobody is let go", 0);
             hasty.interrupt();
             eventually("h2 waits", () -> !clusterProbe.offers("h2"));
             hasty.interrupt();

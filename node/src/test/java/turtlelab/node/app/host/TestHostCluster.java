@@ -14,7 +14,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import turtlelab.common.membership.auto.AutoKeys;
+import turtlelab.common.membership.auto.AutoClusterKeys;
 import turtlelab.node.app.TurtledProcess;
 import turtlelab.node.app.auto.ServerLauncher;
 
@@ -86,7 +86,7 @@ final class TestHostCluster implements AutoCloseable {
     }
 
     void size(String text) throws Exception {
-        probe().keys().put(AutoKeys.SIZE_2016, text, 0);
+        probe().keys().put(AutoClusterKeys.SIZE_2016, text, 0);
     }
 
     /** Waits until these are the voters and there are no learners. */

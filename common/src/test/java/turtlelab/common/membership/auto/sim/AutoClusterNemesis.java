@@ -2,7 +2,7 @@ package turtlelab.common.membership.auto.sim;
 
 import java.util.Set;
 import java.util.TreeSet;
-import turtlelab.common.membership.auto.AutoKeys;
+import turtlelab.common.membership.auto.AutoClusterKeys;
 import turtlelab.common.quorum.Voters;
 
 /**
@@ -42,10 +42,11 @@ final class AutoClusterNemesis {
             host.up = true;
             host.broken = spare > 0 && host.data == 0 && !host.starting;
             spare -= host.broken ? 1 : 0;
-            autoCluster.keys.delete(AutoKeys.REVOKED + host.name);
+            autoCluster.keys.delete(AutoClusterKeys.REVOKED + host.name);
         }
-        autoCluster.keys.delete(AutoKeys.PAUSED);
-        autoCluster.keys.put(AutoKeys.SIZE_2018, "" + size, Long.MAX_VALUE, autoCluster.now());
+        autoCluster.keys.delete(AutoClusterKeys.PAUSED);
+        autoCluster.keys.put(
+                AutoClusterKeys.SIZE_2018, "" + size, Long.MAX_VALUE, autoCluster.now());
         autoCluster.log("chaos is over, size " + size);
     }
 
@@ -118,8 +119,9 @@ final class AutoClusterNemesis {
                         .map(it -> it.host().name)
                         .anyMatch(
                                 it ->
-                                        !autoCluster.keys.has(AutoKeys.VOLUNTEER + it)
-                                                || autoCluster.keys.has(AutoKeys.REVOKED + it));
+                                        !autoCluster.keys.has(AutoClusterKeys.VOLUNTEER + it)
+                                                || autoCluster.keys.has(
+                                                        AutoClusterKeys.REVOKED + it));
         return leaving || autoCluster.voters().count() > clusterState.size().wanted();
     }
 
@@ -153,7 +155,7 @@ final class AutoClusterNemesis {
                 kind == 0
                         ? nonsense[autoCluster.random.nextInt(nonsense.length)]
                         : "" + autoCluster.random.nextInt(1, autoCluster.hosts.size() + 1);
-        var key = kind % 2 == 0 ? AutoKeys.SIZE_2016 : AutoKeys.SIZE_2018;
+        var key = kind % 2 == 0 ? AutoClusterKeys.SIZE_2016 : AutoClusterKeys.SIZE_2018;
         if (autoCluster.canCommit()) {
             autoCluster.keys.put(key, text, Long.MAX_VALUE, autoCluster.now());
             autoCluster.log("size \"%s\"".formatted(text));
@@ -161,7 +163,7 @@ final class AutoClusterNemesis {
     }
 
     private void revokeOrNot() {
-        var key = AutoKeys.REVOKED + anyHostOrTheLeader().name;
+        var key = AutoClusterKeys.REVOKED + anyHostOrTheLeader().name;
         if (autoCluster.keys.has(key)) {
             autoCluster.keys.delete(key);
         } else if (autoCluster.canCommit()) {
@@ -175,10 +177,11 @@ final class AutoClusterNemesis {
     }
 
     private void pauseOrNot() {
-        if (autoCluster.keys.has(AutoKeys.PAUSED)) {
-            autoCluster.keys.delete(AutoKeys.PAUSED);
+        if (autoCluster.keys.has(AutoClusterKeys.PAUSED)) {
+            autoCluster.keys.delete(AutoClusterKeys.PAUSED);
         } else {
-            autoCluster.keys.put(AutoKeys.PAUSED, "chaos", Long.MAX_VALUE, autoCluster.now());
+            autoCluster.keys.put(
+                    AutoClusterKeys.PAUSED, "chaos", Long.MAX_VALUE, autoCluster.now());
         }
     }
 }

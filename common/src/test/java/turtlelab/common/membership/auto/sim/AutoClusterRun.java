@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import turtlelab.common.membership.auto.AutoKeys;
+import turtlelab.common.membership.auto.AutoClusterKeys;
 import turtlelab.common.membership.auto.MemberChooser;
 import turtlelab.common.membership.auto.ReconcilePolicy;
 
@@ -78,7 +78,7 @@ record AutoClusterRun(List<String> trace, Set<String> killed) {
         if (!autoCluster.keys.state().nominated().keySet().equals(members)) {
             throw new SimInvariantException("nominated are others than the members " + members);
         }
-        if (!autoCluster.keys.get(AutoKeys.SIZE).equals("" + size)) {
+        if (!autoCluster.keys.get(AutoClusterKeys.SIZE).equals("" + size)) {
             throw new SimInvariantException("the size was not taken");
         }
     }

@@ -1,7 +1,7 @@
 package turtlelab.common.membership.auto.sim;
 
 import java.util.List;
-import turtlelab.common.membership.auto.AutoKeys;
+import turtlelab.common.membership.auto.AutoClusterKeys;
 
 /**
  * A simulated host agent. It volunteers under a lease, starts its server when it becomes a member,
@@ -72,11 +72,11 @@ final class SimAgent {
 
     private void offer() {
         var now = autoCluster.now();
-        if (autoCluster.keys.has(AutoKeys.REVOKED + host.name)) {
-            autoCluster.keys.delete(AutoKeys.VOLUNTEER + host.name);
+        if (autoCluster.keys.has(AutoClusterKeys.REVOKED + host.name)) {
+            autoCluster.keys.delete(AutoClusterKeys.VOLUNTEER + host.name);
             return;
         }
-        for (var key : List.of(AutoKeys.NAME, AutoKeys.VOLUNTEER)) {
+        for (var key : List.of(AutoClusterKeys.NAME, AutoClusterKeys.VOLUNTEER)) {
             if (autoCluster.keys.has(key + host.name)) {
                 autoCluster.keys.renew(key + host.name, now);
             } else {

@@ -7,7 +7,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import turtlelab.common.membership.auto.AutoKeys;
+import turtlelab.common.membership.auto.AutoClusterKeys;
 import turtlelab.common.quorum.Voters;
 
 /**
@@ -173,7 +173,7 @@ final class SimAutoCluster {
         first.caughtUpAt = 0;
         members.replaceAll((_, it) -> it.running());
         elect(first);
-        keys.put(AutoKeys.SIZE_2016, "" + size, Long.MAX_VALUE, now);
-        keys.put(AutoKeys.NOMINATED + first.name, first.url(), Long.MAX_VALUE, now);
+        keys.put(AutoClusterKeys.SIZE_2016, "" + size, Long.MAX_VALUE, now);
+        keys.put(AutoClusterKeys.NOMINATED + first.name, first.url(), Long.MAX_VALUE, now);
     }
 }

@@ -84,7 +84,7 @@ final class WebSocketInput extends InputStream {
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the call is over");
+            throw new InterruptedIOException("the streaming call has ended");
         }
     }
 }

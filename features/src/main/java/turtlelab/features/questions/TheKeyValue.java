@@ -14,11 +14,11 @@ import turtlelab.labctl.client.KeyValueClient;
 import turtlelab.labctl.client.NodeResult;
 
 /** Questions about the value of a key. Answers are text, so that a mismatch shows both values. */
-public final class TheValue {
+public final class TheKeyValue {
     /** The answer for a key that does not exist. */
     public static final String MISSING = "(no value)";
 
-    private TheValue() {}
+    private TheKeyValue() {}
 
     /** A linearizable read on any node that can serve it. */
     public static Question<String> of(String key) {

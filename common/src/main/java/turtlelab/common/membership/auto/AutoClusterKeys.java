@@ -4,7 +4,7 @@ package turtlelab.common.membership.auto;
  * The v3 keys that hold the state of automatic clustering. Keys that mgmt (2018) had keep their
  * paths, so that its users find them; the rest are under our own prefix.
  */
-public final class AutoKeys {
+public final class AutoClusterKeys {
     /** mgmt's prefix. */
     public static final String MGMT = "/_mgmt/";
 
@@ -59,5 +59,5 @@ public final class AutoKeys {
     /** A host name that mgmt reserves. */
     public static final String RESERVED_NAME = "_seed";
 
-    private AutoKeys() {}
+    private AutoClusterKeys() {}
 }

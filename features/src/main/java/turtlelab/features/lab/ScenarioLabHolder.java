@@ -7,14 +7,14 @@ import turtlelab.drivers.exec.LabException;
  * A holder of the running scenario's lab. Creating a lab takes seconds, so it is healed, emptied
  * and reused if the next scenario needs the same one. Used by one thread at a time.
  */
-public final class LabSlot {
+public final class ScenarioLabHolder {
 
     private Optional<ScenarioLab> current = Optional.empty();
     private boolean isInUse;
 
-    /** The slot of this thread's scenario. */
-    public static LabSlot currentSlot() {
-        return LabSlotPool.current();
+    /** The holder of this thread's scenario. */
+    public static ScenarioLabHolder current() {
+        return ScenarioLabPool.current();
     }
 
     /** The scenario's lab. */

@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 /** The text of a step, or the heading of a class of steps, in {@code labctl test --steps}. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.METHOD, ElementType.TYPE})
-public @interface Doc {
+public @interface StepDoc {
     String value();
 
     /** The position among the steps of its class, which reflection does not preserve. */

@@ -16,9 +16,9 @@ import turtlelab.labctl.fault.PauseFault;
  * A task that sends a linearizable read to a paused node and resumes it while the request is
  * queued. A node that trusted its old leadership would return stale data.
  */
-public final class ReadAcrossAPause {
+public final class ReadFromPausedNode {
 
-    private ReadAcrossAPause() {}
+    private ReadFromPausedNode() {}
 
     public static Performable of(String key, NodeSpec turtle) {
         return Task.where(

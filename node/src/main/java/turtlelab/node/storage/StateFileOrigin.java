@@ -12,9 +12,9 @@ import turtlelab.node.base.MemberId;
  * @param snapshotIndex the last applied index that was reached without this member's WAL; all later
  *     entries were synced to the WAL before they were applied
  */
-public record Provenance(ClusterId cluster, MemberId member, long snapshotIndex) {
-    Provenance withSnapshot(long index) {
-        return new Provenance(cluster, member, index);
+public record StateFileOrigin(ClusterId cluster, MemberId member, long snapshotIndex) {
+    StateFileOrigin withSnapshot(long index) {
+        return new StateFileOrigin(cluster, member, index);
     }
 
     Bytes encoded() {
@@ -23,9 +23,9 @@ public record Provenance(ClusterId cluster, MemberId member, long snapshotIndex)
         return Bytes.wrap(buffer.array());
     }
 
-    static Provenance decoded(Bytes encoded) {
+    static StateFileOrigin decoded(Bytes encoded) {
         var buffer = encoded.asByteBuffer();
-        return new Provenance(
+        return new StateFileOrigin(
                 new ClusterId(buffer.getLong()), new MemberId(buffer.getLong()), buffer.getLong());
     }
 }

@@ -8,9 +8,9 @@ import turtlelab.labctl.fault.PauseFault;
 import turtlelab.labctl.fault.model.FaultSpec;
 
 /** Tasks that inject and heal faults, and stop and start nodes. */
-public final class BreakTheLab {
+public final class InjectFaults {
 
-    private BreakTheLab() {}
+    private InjectFaults() {}
 
     public static Performable with(FaultSpec fault) {
         return LabOperation.task(
