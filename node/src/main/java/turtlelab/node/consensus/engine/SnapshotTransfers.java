@@ -97,7 +97,7 @@ final class SnapshotTransfers {
             case RaftMessage.SnapshotOffer offer -> receiver.offered(offer);
             case RaftMessage.SnapshotChunk chunk -> receiver.received(chunk);
             case SnapshotResponse response -> onResponse(response);
-            default -> throw new IllegalArgumentException("not about snapshots: " + message);
+            default -> throw new IllegalArgumentException("not a snapshot message: " + message);
         }
     }
 
