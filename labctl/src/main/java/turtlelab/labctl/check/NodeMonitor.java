@@ -15,7 +15,6 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.fault.model.Fault;
-import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.lab.LiveLab;
 
 /** A poller that records when a lab's nodes stop, start and crash, until closed. Thread-safe. */
@@ -69,12 +68,11 @@ final class NodeMonitor implements AutoCloseable {
         trackers.forEach(
                 (node, tracker) -> {
                     long pid = pid(node); // first: a fault is listed before it ends the process
-                    var doomed =
-                            new FaultStore(lab.faultDaemon()).effective().nodes(FaultKind::isFatal);
+                    var faults = new FaultStore(lab.faultDaemon()).read().faults();
                     if (hit.remove(node.name())) {
                         tracker.expectExit();
                     }
-                    tracker.poll(pid, doomed.contains(node.name()));
+                    tracker.poll(pid, faults.stream().anyMatch(it -> it.mayTerminate(node.name())));
                 });
     }
 

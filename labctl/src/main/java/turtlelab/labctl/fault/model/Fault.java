@@ -29,6 +29,9 @@ public record Fault(
 
     public static final long FOREVER = Long.MAX_VALUE;
 
+    /** The value of {@code until} once healing has begun. */
+    private static final long HEALING = 0;
+
     /**
      * The strength and timing of a fault.
      *
@@ -60,18 +63,26 @@ public record Fault(
                 || (!links.isEmpty() && links.stream().allMatch(it -> it.touches(node)));
     }
 
+    /**
+     * Whether it may end this node's process. That lasts until healing begins, not until the fault
+     * expires, since injecting can take longer than a short fault's duration.
+     */
+    public boolean mayTerminate(String node) {
+        return kind.isFatal() && nodes.contains(node) && until != HEALING;
+    }
+
     public boolean isExpiredAt(long now) {
         return now >= until;
     }
 
     /** Returns a copy that is expired regardless of the clock. */
     public Fault expired() {
-        return new Fault(id, kind, words, nodes, links, dose, since, 0, hidden, "");
+        return new Fault(id, kind, words, nodes, links, dose, since, HEALING, hidden, "");
     }
 
     /** Returns a copy that records a failed or deferred heal. */
     public Fault withHealError(String error) {
-        return new Fault(id, kind, words, nodes, links, dose, since, 0, hidden, error);
+        return new Fault(id, kind, words, nodes, links, dose, since, HEALING, hidden, error);
     }
 
     public boolean hasHealError() {
