@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import turtlelab.common.base.StdStreams;
 import turtlelab.drivers.api.Driver;
-import turtlelab.drivers.exec.CtrlCHandler;
 import turtlelab.drivers.vagrant.VagrantDriver;
 import turtlelab.labctl.lab.FaultDaemonProcess;
 import turtlelab.labctl.lab.Lab;
@@ -101,11 +100,7 @@ public record CliSession(
      * @param interruptHint the hint to print on Ctrl-C
      */
     public ProgressReporter progress(String interruptHint) {
-        var progress = terminal.progress(streams);
-        return new InterruptibleProgress(
-                progress,
-                CtrlCHandler.exitsImmediately(
-                        () -> progress.note("labctl: interrupted. " + interruptHint)));
+        return new InterruptibleProgress(terminal.progress(streams), interruptHint);
     }
 
     /** A factory of drivers. */
