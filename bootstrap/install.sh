@@ -100,13 +100,17 @@ by_bundle() {
     install -D -m 0644 "$share/turtled.preset" /usr/lib/systemd/system-preset/80-turtled.preset
     install -m 0644 "$share/turtled.conf" /usr/lib/turtled
     [ -e /etc/turtled/turtled.conf ] || install -D -m 0644 -t /etc/turtled "$share/turtled.conf"
-    for program in turtled labctl; do ln -sf "../lib/$program/bin/$program" /usr/bin; done
+    install -m 0755 "$share/turtled-command.sh" /usr/bin/turtled
+    ln -sf ../lib/labctl/bin/labctl /usr/bin
     register
 }
 
 # What the scripts of a package would do. tar does not set SELinux labels.
 register() {
-    if command -v restorecon >/dev/null; then restorecon -R /usr/lib/turtled /usr/lib/labctl; fi
+    if command -v restorecon >/dev/null; then
+        restorecon -R /usr/bin/turtled /usr/lib/turtled /usr/lib/labctl /etc/turtled \
+            /usr/lib/systemd/system/turtled.service
+    fi
     /usr/lib/turtled/bin/account make
     /usr/lib/labctl/bin/etcdctl-link make
     if [ -d /run/systemd/system ]; then systemctl daemon-reload; fi

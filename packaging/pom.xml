@@ -118,7 +118,8 @@
                 </entry>
                 <entry>
                   <name>/usr/bin/turtled</name>
-                  <linkTo>../lib/turtled/bin/turtled</linkTo>
+                  <file>files/turtled-command.sh</file>
+                  <mode>0755</mode>
                 </entry>
                 <entry>
                   <name>/usr/lib/systemd/system/turtled.service</name>
