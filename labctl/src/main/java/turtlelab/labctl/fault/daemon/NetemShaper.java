@@ -40,6 +40,12 @@ final class NetemShaper implements NodeUpdater.Injector<List<String>> {
             done
             """;
 
+    /**
+     * CentOS Stream 10 blacklists the module. That stops the kernel from loading it for tc, but not
+     * a request by name. If it is missing, tc fails.
+     */
+    private static final String LOAD_MODULE = "modprobe --quiet sch_netem || true\n";
+
     @Override
     public FaultKind.Effect effect() {
         return FaultKind.Effect.RELAY;
@@ -125,8 +131,9 @@ final class NetemShaper implements NodeUpdater.Injector<List<String>> {
     }
 
     private static ShellCommand script(List<String> commands) {
+        var script = SCRIPT.replace("COMMANDS", String.join("\n", commands));
         return ShellCommand.of(
-                "/bin/sh", "-ec", SCRIPT.replace("COMMANDS", String.join("\n", commands)));
+                "/bin/sh", "-ec", commands.isEmpty() ? script : LOAD_MODULE + script);
     }
 
     private static boolean hasNetem(LiveLab lab) {
