@@ -1,13 +1,15 @@
 require "minitest/autorun"
 require "tmpdir"
 require "vagrant"
+require "vagrant-libvirt"
 require_relative "../bootstrap/vagrant/plugin"
 
 # What the Vagrantfile makes of a folder, without any machine.
 class VagrantfileTest < Minitest::Test
   def setup
     @root = File.join(Dir.mktmpdir, "my lab")
-    %w[TURTLES LAB_NET LAB_BOX].each { |name| ENV.delete(name) }
+    %w[TURTLES LAB_NET LAB_BOX LAB_MEMORY LAB_ACCELERATION].each { |name| ENV.delete(name) }
+    ENV.update("VAGRANT_HOME" => File.join(@root, "home"), "VAGRANT_CHECKPOINT_DISABLE" => "1")
   end
 
   def teardown
@@ -29,13 +31,101 @@ class VagrantfileTest < Minitest::Test
     selector.for(provider)
   end
 
-  def test_the_former_default_box_comes_from_centos_too
-    write("lab.yaml", "box: bento/centos-stream-10")
-    assert_match(%r{\Ahttps://cloud.centos.org/.*-10-.*virtualbox.box\z}, box(:virtualbox).url[0])
+  def machine_config(provider, name = :turtle1)
+    FileUtils.mkdir_p(@root)
+    vagrantfile = File.read(File.expand_path("../Vagrantfile", __dir__))
+    write("Vagrantfile", vagrantfile.sub(/^require_relative .*/, "")) # loaded above
+    @vagrant ||= Vagrant::Environment.new(cwd: @root)
+    @vagrant.vagrantfile.machine_config(name, provider, nil, nil, false)[:config].vm
   end
 
-  def test_arm_hosts_are_told_how_to_get_a_box
-    assert_includes(box(:virtualbox, arm: true).problem, "packer/README.md")
+  # The warnings about a provider on an arm64 host.
+  def check(provider)
+    machine = Struct.new(:provider_name).new(provider)
+    TurtleLab::ProviderPreflight.new(lab, machine, box(provider), arm: true).to_enum(:run).to_a
+  end
+
+  def overlaps(provider, addresses)
+    interfaces = addresses.map do |name, cidr|
+      TurtleLab::NetworkPreflight::Interface.new(name, cidr[%r{[^/]*}], IPAddr.new(cidr))
+    end
+    TurtleLab::NetworkPreflight.new(lab, provider, interfaces).to_enum(:run).to_a
+  end
+
+  def test_the_former_default_box_comes_from_centos_too
+    write("lab.yaml", "box: bento/centos-stream-10")
+    assert_match(%r{\Ahttps://cloud.centos.org/.*-10-.*virtualbox.box\z}, box(:virtualbox).url)
+  end
+
+  def test_almalinux_stands_in_wherever_centos_has_no_box
+    assert_equal("almalinux/10", box(:virtualbox, arm: true).name)
+    write("lab.yaml", "box: centos/stream9")
+    assert_equal("https://vagrant.almalinux.org/almalinux/9", box(:vmware_desktop).url)
+  end
+
+  def test_every_provider_gets_the_url_of_a_box
+    write("lab.yaml", "box: { url: https://boxes.example/a.box }")
+    %i[virtualbox libvirt vmware_desktop parallels utm].each do |provider|
+      assert_equal(["https://boxes.example/a.box"], machine_config(provider).box_url, provider)
+    end
+  end
+
+  def test_the_image_does_not_inherit_the_checksum_of_the_box
+    write("lab.yaml", "box: { url: a.box, sha256: #{"a" * 64} }")
+    versions = [{ version: "1", providers: [{ name: "virtualbox" }] }]
+    write("packer/output/metadata.json", JSON.generate(versions: versions))
+    assert_empty(machine_config(:virtualbox).box_download_checksum.to_s)
+  end
+
+  def test_an_existing_machine_keeps_its_box
+    write(".vagrant/machines/turtle1/virtualbox/id", "1")
+    write(".vagrant/machines/turtle1/virtualbox/box_meta", '{"name": "old/box", "version": "2"}')
+    assert_equal("old/box", machine_config(:virtualbox).box)
+    assert_equal("turtlelab/centos-stream10", machine_config(:virtualbox, :turtle2).box)
+  end
+
+  def test_libvirt_uses_the_system_instance_where_the_default_is_a_session
+    write("home/Vagrantfile", <<~RUBY)
+      Vagrant.configure("2") { |c| c.vm.provider(:libvirt) { |it| it.qemu_use_session = true } }
+    RUBY
+    ENV["LAB_ACCELERATION"] = "none"
+    libvirt = machine_config(:libvirt).get_provider_config(:libvirt)
+    assert_equal("qemu:///system", libvirt.uri[/[^?]*/])
+    assert_equal("qemu", libvirt.driver)
+  end
+
+  def test_providers_without_private_networks_are_refused
+    assert_match(/Hyper-V.*WSL 2/, assert_raises(TurtleLab::LabError) { check(:hyperv) }.message)
+    assert_match(/utm is untested/, check(:utm).join)
+    assert_empty(check(:parallels))
+  end
+
+  def test_virtualbox_on_arm_needs_a_newer_vagrant_and_a_gigabyte
+    Vagrant.stub(:version?, false) do
+      assert_match(/2.4.9/, assert_raises(TurtleLab::LabError) { check(:virtualbox) }.message)
+    end
+    Vagrant.stub(:version?, true) do
+      assert_empty(check(:virtualbox))
+      ENV["LAB_MEMORY"] = "768"
+      assert_match(/=1024/, assert_raises(TurtleLab::LabError) { check(:virtualbox) }.message)
+    end
+  end
+
+  def test_a_host_address_in_the_labs_network_is_refused_where_the_host_joins_it
+    assert_empty(overlaps(:libvirt, "virbr1" => "10.0.0.1/24", "eth0" => "10.0.1.5/24"))
+    error = assert_raises(TurtleLab::LabError) do
+      overlaps(:libvirt, "wlan0" => "10.0.0.77/24", "vboxnet0" => "192.168.56.1/24")
+    end
+    assert_match(/wlan0.*LAB_NET=192.168.57/, error.message)
+    assert_match(/wlan0/, overlaps(:virtualbox, "wlan0" => "10.0.0.77/24").join)
+    assert_match(/vpn/, overlaps(:libvirt, "vpn" => "10.8.0.5/8").join)
+  end
+
+  def test_the_network_of_the_first_adapter_is_refused
+    ENV["LAB_NET"] = "10.0.2"
+    assert_raises(TurtleLab::LabError) { overlaps(:virtualbox, {}) }
+    ENV["LAB_NET"] = "10.0.256"
+    assert_raises(TurtleLab::LabError) { lab }
   end
 
   def test_the_newest_image_is_pinned_for_its_own_provider_alone
@@ -43,7 +133,7 @@ class VagrantfileTest < Minitest::Test
     write("packer/output/metadata.json", JSON.generate(versions: versions))
     assert_equal("2", box(:libvirt, arm: true).version)
     assert_includes(box(:libvirt).url, "/my%20lab/")
-    assert_equal("centos/stream10", box(:virtualbox).name)
+    assert_equal("turtlelab/centos-stream10", box(:virtualbox).name)
   end
 
   def test_a_damaged_catalog_stops_only_vagrant_up
@@ -63,6 +153,18 @@ class VagrantfileTest < Minitest::Test
     assert_equal(3, lab.nodes.size)
     write(".vagrant/machines/turtle1/libvirt/id", "1")
     assert_equal(5, lab.nodes.size)
+  end
+
+  def test_a_machine_that_labctl_adds_gets_the_box_and_memory_of_the_others
+    ENV.update("LAB_BOX" => "centos/stream9", "LAB_MEMORY" => "2048")
+    lab.remember_variables
+    %w[LAB_BOX LAB_MEMORY].each { |name| ENV.delete(name) }
+    write(".vagrant/machines/turtle1/libvirt/id", "1")
+    write(".lab/lab.json", '{"driver": "vagrant", "nodes": [{"name": "turtle1"}]}')
+    lab.remember_variables
+    assert_equal(["turtlelab/centos-stream9", 2048], [box(:libvirt).name, lab.memory])
+    ENV["LAB_MEMORY"] = "4096"
+    assert_equal(4096, lab.memory)
   end
 
   def test_settings_of_one_node_reach_that_node_alone

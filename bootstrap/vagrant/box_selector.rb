@@ -13,22 +13,10 @@ module TurtleLab
     FORMER_DEFAULT = "bento/centos-stream-10".freeze
     IMAGE = "turtlelab/turtle".freeze
     CATALOG = "packer/output/metadata.json".freeze
-
-    Box = Struct.new(:name, :url, :version, :sha256, :release, :problem, keyword_init: true) do
-      def image?
-        name == IMAGE
-      end
-
-      def apply_to(vm)
-        vm.box = name
-        vm.box_url = url if url
-        vm.box_version = version if version
-        return unless sha256
-
-        vm.box_download_checksum_type = "sha256"
-        vm.box_download_checksum = sha256
-      end
-    end
+    # CentOS publishes boxes for these providers, on x86_64 only.
+    CENTOS_KINDS = { virtualbox: "VirtualBox", libvirt: "Libvirt" }.freeze
+    SYNTAX = "lab.yaml: write box: NAME, or box: { url: URL } with an optional name and " \
+             "sha256 (64 hex digits)".freeze
 
     def initialize(lab)
       @lab = lab
@@ -39,10 +27,22 @@ module TurtleLab
       "#{RbConfig::CONFIG["host_cpu"]} #{Etc.uname[:version]}".match?(/arm64|aarch64/i)
     end
 
+    # As catalogs spell it.
+    def architecture
+      arm? ? "arm64" : "amd64"
+    end
+
     def for(provider)
-      return named(ENV["LAB_BOX"], provider) if ENV["LAB_BOX"]
+      chosen = @lab.variable("LAB_BOX")
+      return named(chosen, provider) if chosen
 
       image(provider) || configured(provider)
+    end
+
+    # A machine keeps the box that it was created from, whose settings may include its login.
+    def for_machine(name, provider)
+      kept = MachineRecord.box(@lab.root, name)
+      kept ? Box.new(name: kept["name"], version: kept["version"]) : self.for(provider)
     end
 
     private
@@ -51,37 +51,61 @@ module TurtleLab
       box = @lab["box"] || DEFAULT
       return downloaded(box) if box.is_a?(Hash)
 
-      named(box == FORMER_DEFAULT && !arm? ? DEFAULT : box.to_s, provider)
+      replaced = box == FORMER_DEFAULT && !(arm? && added?(box, "*", provider))
+      named(replaced ? DEFAULT : box.to_s, provider)
     end
 
     def named(name, provider)
-      stream = name[%r{\Acentos/stream(9|10)\z}, 1] or return Box.new(name: name)
-      return unusable(<<~TEXT) if arm?
-        CentOS publishes no Vagrant box for arm64. Build the image with Packer (packer/README.md),
-        or name a box in lab.yaml: box: { url: URL, sha256: CHECKSUM }
-      TEXT
-
-      Box.new(name: name, release: "centos-stream-#{stream}", url: centos_urls(stream, provider))
+      case name
+      when %r{\Acentos/stream(9|10)\z} then centos(Regexp.last_match(1), provider)
+      when %r{\Aalmalinux/(9|10|10-x86_64_v2)\z} then almalinux(Regexp.last_match(1))
+      when %r{://} then downloaded("url" => name)
+      else Box.new(name: name)
+      end
     end
 
-    # CentOS has published its boxes under two names. Vagrant takes the first URL that exists.
-    def centos_urls(stream, provider)
-      [provider == :virtualbox ? "Vagrant-VirtualBox" : "Vagrant-Libvirt", "Vagrant"].map do |kind|
-        "https://cloud.centos.org/centos/#{stream}-stream/x86_64/images/" \
-          "CentOS-Stream-#{kind}-#{stream}-latest.x86_64.vagrant-#{provider}.box"
-      end
+    def centos(stream, provider)
+      name = "centos/stream#{stream}"
+      release = "centos-stream-#{stream}"
+      # Version 0 is a file that an earlier release or the user added. The registry's is broken.
+      return Box.new(name: name, version: "0", release: release) if added?(name, "0", provider)
+
+      kind = CENTOS_KINDS[provider]
+      return almalinux_for_centos(stream, provider) if arm? || !kind
+
+      # One URL only: Vagrant gives up if any URL of a list is missing.
+      url = "https://cloud.centos.org/centos/#{stream}-stream/x86_64/images/" \
+            "CentOS-Stream-Vagrant-#{kind}-#{stream}-latest.x86_64.vagrant-#{provider}.box"
+      Box.new(name: "turtlelab/centos-stream#{stream}", release: release, url: url)
+    end
+
+    def almalinux_for_centos(stream, provider)
+      box = almalinux(stream)
+      box.notice = "CentOS publishes no box for #{provider} on #{architecture}: " \
+                   "using AlmaLinux #{stream} instead."
+      box
+    end
+
+    def almalinux(release)
+      Box.new(name: "almalinux/#{release}", release: "almalinux-#{release}",
+              url: "https://vagrant.almalinux.org/almalinux/#{release}")
+    end
+
+    # Since 2.4, Vagrant has a folder for the architecture above that of the provider.
+    def added?(name, version, provider)
+      folder = "boxes/#{name.sub("/", "-VAGRANTSLASH-")}/#{version}/{,*/}#{provider}"
+      Dir.glob(folder, base: Vagrant.user_data_path.to_s).any?
     end
 
     # Vagrant caches boxes by name, so another URL or checksum must give another name.
     def downloaded(box)
-      url, sha256 = box.values_at("url", "sha256").map { |value| value&.to_s }
-      unless url && (box.keys - %w[url sha256]).empty? && (!sha256 || sha256.match?(/\A\h{64}\z/))
-        return unusable("lab.yaml: write box: { url: URL, sha256: CHECKSUM } (64 hex digits)")
-      end
+      name, url, sha256 = box.values_at("name", "url", "sha256").map { |value| value&.to_s }
+      return unusable(SYNTAX) unless url && (box.keys - %w[name url sha256]).empty?
+      return unusable(SYNTAX) if name&.empty? || (sha256 && !sha256.match?(/\A\h{64}\z/))
 
       url = file_url(url) unless url.include?("://")
-      name = "turtlelab/box-#{Digest::SHA256.hexdigest("#{url} #{sha256}")[0, 12]}"
-      Box.new(name: name, url: url, sha256: sha256&.downcase)
+      derived = "turtlelab/box-#{Digest::SHA256.hexdigest("#{url} #{sha256}")[0, 12]}"
+      Box.new(name: name || derived, derived_name: !name, url: url, sha256: sha256&.downcase)
     end
 
     def image(provider)

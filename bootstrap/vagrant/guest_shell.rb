@@ -21,8 +21,11 @@ module TurtleLab
     def run(task, script)
       return if succeeds?(script)
 
-      raise LabError, "#{@machine.name}: could not #{task}; the cause is printed above. " \
-                      "Fix it and repeat the command, or remove the machines: `vagrant destroy`."
+      raise LabError, <<~TEXT
+        #{@machine.name}: could not #{task}; its output is above.
+        #{diagnose}The machine is not ready. Repeat the command to continue, or remove the
+        machines: `vagrant destroy`. For a bug report: `labctl doctor --report`.
+      TEXT
     end
 
     def write(path, text)
@@ -35,6 +38,18 @@ module TurtleLab
 
     def download(name, file)
       @machine.communicate.download("#{FOLDER}/#{name}", file)
+    end
+
+    private
+
+    # Not uploaded: the disk may be full.
+    def diagnose
+      script = Shellwords.escape(File.read(File.expand_path("../diagnose.sh", __dir__)))
+      output = +""
+      @machine.communicate.sudo("sh -c #{script}", error_check: false) do |_, text|
+        output << text.scrub
+      end
+      output
     end
   end
 end

@@ -1,29 +1,32 @@
+require "set"
+
 module TurtleLab
   # Runs before `vagrant up` touches a machine, so that errors come before any download.
   class HostPreflight
-    # Older versions hide CPU features of x86-64-v3 from the guest.
-    VIRTUALBOX_FOR_STREAM_10 = Gem::Version.new("7.1")
+    # libvirt brings machines up in parallel.
     LOCK = Mutex.new
+    PRINTED = Set.new
 
     def initialize(lab, machine)
       @lab = lab
       @machine = machine
-      @box = BoxSelector.new(lab).for(machine.provider_name)
+      @boxes = BoxSelector.new(lab)
+      @box = @boxes.for(machine.provider_name)
     end
 
     def run
       check_no_other_lab
       check_variables
       return if @machine.id
-      raise LabError, @box.problem if @box.problem
 
-      check_virtualbox if @machine.provider_name == :virtualbox
+      check_host
+      check_box
       if @lab.recorded?
-        @machine.ui.info("Using the lab in .lab/lab.json; lab.yaml counts after `labctl down`.")
+        print_once(:info, "Using the lab in .lab/lab.json; lab.yaml counts after `labctl down`.")
       end
       bundle = BundleBuilder.new(@lab.root)
       bundle.build_on_host(@machine.ui) unless @box.image? || bundle.built_in_guest?
-      LOCK.synchronize { @lab.remember_variables }
+      @lab.remember_variables
     end
 
     private
@@ -40,17 +43,32 @@ module TurtleLab
       name, actual = @lab.ignored_variables.first
       return unless name
 
-      @machine.ui.warn("#{name}=#{ENV.fetch(name)} is ignored: this lab has #{actual}. " \
-                       "To change that, remove it first: `labctl down` or `vagrant destroy`.")
+      print_once(:warn, "#{name}=#{ENV.fetch(name)} is ignored: this lab has #{actual}. To " \
+                        "change that, remove it first: `labctl down` or `vagrant destroy`.")
     end
 
-    def check_virtualbox
-      version = @machine.provider.driver.version
-      return unless @box.release == "centos-stream-10"
-      return if Gem::Version.new(version[/\d+\.\d+/]) >= VIRTUALBOX_FOR_STREAM_10
+    def check_host
+      [ProviderPreflight.new(@lab, @machine, @box, arm: @boxes.arm?),
+       NetworkPreflight.new(@lab, @machine.provider_name)].each do |preflight|
+        preflight.run { |warning| print_once(:warn, warning) }
+      end
+    end
 
-      raise LabError, "CentOS Stream 10 does not boot on VirtualBox #{version}. Install " \
-                      "VirtualBox 7.1.12 or newer, or run `LAB_BOX=centos/stream9 vagrant up`."
+    def check_box
+      raise LabError, @box.problem if @box.problem
+
+      print_once(:info, @box.notice) if @box.notice
+      BoxPreflight.new(@machine, @box, @boxes.architecture).run unless box_added?
+    end
+
+    # Not `machine.box`: an earlier machine of this command may have added it since.
+    def box_added?
+      formats = @machine.provider_options[:box_format] || @machine.provider_name
+      @machine.box || @machine.env.boxes.find(@box.name, formats, @box.version || ">= 0")
+    end
+
+    def print_once(level, text)
+      @machine.ui.public_send(level, text) if LOCK.synchronize { PRINTED.add?(text) }
     end
   end
 end

@@ -1,5 +1,6 @@
 require "fileutils"
 require "json"
+require "resolv"
 require "yaml"
 
 module TurtleLab
@@ -7,8 +8,11 @@ module TurtleLab
   class LabConfig
     NETWORK = "10.0.0".freeze
     STANDARD_PORTS = { "client" => 2379, "peer" => 2380 }.freeze
-    # TURTLES and LAB_NET as the machines were created with them. labctl reads this file too.
+    # The variables as the machines were created with them. labctl reads this file too.
     VARIABLES_FILE = ".vagrant/turtlelab.json".freeze
+    FIXED_VARIABLES = %w[TURTLES LAB_NET].freeze
+    CHANGEABLE_VARIABLES = %w[LAB_BOX LAB_MEMORY LAB_ACCELERATION].freeze
+    LOCK = Mutex.new
 
     attr_reader :root, :nodes, :memory
 
@@ -23,14 +27,18 @@ module TurtleLab
       @record = read(".lab/lab.json")
       @source = recorded? ? ".lab/lab.json" : "lab.yaml"
       @values = read(@source)
-      @variables = recorded? ? {} : variables
+      @variables = variables
       @nodes = on_network(resized(listed_nodes))
-      @memory = Integer(ENV.fetch("LAB_MEMORY", 1024), exception: false)
+      @memory = Integer(variable("LAB_MEMORY") || 1024, exception: false)
       raise LabError, "LAB_MEMORY must be megabytes, at least 512" unless @memory&.>=(512)
     end
 
     def [](key)
       @values[key]
+    end
+
+    def variable(name)
+      @variables[name] unless @variables[name] == ""
     end
 
     def node(name)
@@ -46,7 +54,12 @@ module TurtleLab
     end
 
     def machines?
-      Dir.glob(".vagrant/machines/*/*/id", base: root).any?
+      !provider.nil?
+    end
+
+    # The provider of the existing machines.
+    def provider
+      Dir.glob(".vagrant/machines/*/*/id", base: root).first&.split("/")&.at(-2)
     end
 
     # The variables of the environment that contradict the lab which exists already.
@@ -58,8 +71,15 @@ module TurtleLab
     def remember_variables
       file = File.join(root, VARIABLES_FILE)
       FileUtils.mkdir_p(File.dirname(file))
-      File.write("#{file}.new", JSON.generate(@variables))
-      File.rename("#{file}.new", file)
+      LOCK.synchronize do
+        File.write("#{file}.new", JSON.generate(@variables))
+        File.rename("#{file}.new", file)
+      end
+    end
+
+    # The first three numbers of the machines' addresses.
+    def prefix
+      nodes.first["vm"].sub(/\.\d+\z/, "")
     end
 
     def network_name
@@ -105,12 +125,12 @@ module TurtleLab
     end
 
     def variables
-      remembered = machines? && File.exist?(File.join(root, VARIABLES_FILE))
-      remembered ? read(VARIABLES_FILE) : ENV.to_h.slice("TURTLES", "LAB_NET")
-    end
-
-    def prefix
-      nodes.first["vm"].sub(/\.\d+\z/, "")
+      given = ENV.to_h.slice(*CHANGEABLE_VARIABLES)
+      if machines? && File.exist?(File.join(root, VARIABLES_FILE))
+        read(VARIABLES_FILE).merge(given)
+      else
+        recorded? ? given : ENV.to_h.slice(*FIXED_VARIABLES).merge(given)
+      end
     end
 
     def listed_nodes
@@ -121,11 +141,14 @@ module TurtleLab
       listed.each_with_object([]) do |node, all|
         node = { "name" => node&.to_s } unless node.is_a?(Hash)
         all << successor(all).merge(node.slice("name", "local", "vm", "settings").compact)
-        check_distinct(all)
+        check_last(all)
       end
     end
 
-    def check_distinct(all)
+    def check_last(all)
+      vm = all.last["vm"].to_s
+      raise LabError, "#{@source}: '#{vm}' is not an IPv4 address" unless address?(vm)
+
       %w[name local vm].each do |key|
         next if all.one? { |node| node[key] == all.last[key] }
 
@@ -153,11 +176,14 @@ module TurtleLab
       all.first(count.to_i)
     end
 
+    def address?(text)
+      text.match?(Resolv::IPv4::Regex)
+    end
+
     def on_network(all)
-      network = @variables["LAB_NET"] or return all
-      unless network.match?(/\A\d{1,3}(\.\d{1,3}){2}\z/)
-        raise LabError, "LAB_NET must be like 192.168.56"
-      end
+      network = @variables["LAB_NET"]
+      return all if network.nil? || recorded?
+      raise LabError, "LAB_NET must be like 192.168.56" unless address?("#{network}.0")
 
       all.map { |node| node.merge("vm" => network + node["vm"][/\.\d+\z/]) }
     end

@@ -8,6 +8,14 @@ module TurtleLab
       Dir.glob(".vagrant/machines/#{name}/*/provisioned", base: root).any?
     end
 
+    # The name and version of the box that an existing machine was created from.
+    def self.box(root, name)
+      id = Dir.glob(".vagrant/machines/#{name}/*/id", base: root).first or return
+      JSON.parse(File.read(File.join(root, File.dirname(id), "box_meta")))
+    rescue Errno::ENOENT, JSON::ParserError
+      nil # Vagrant writes it only after a successful boot
+    end
+
     def initialize(machine)
       @machine = machine
     end
@@ -24,7 +32,7 @@ module TurtleLab
     def write_access(lab)
       ssh = @machine.ssh_info or return
       @machine.data_dir.join("ssh-config").write(ssh_config(ssh))
-      return unless @machine.provider_name == :virtualbox
+      return if @machine.provider_name == :libvirt
 
       @machine.data_dir.join("endpoints.json").write(JSON.generate(endpoints(lab)))
     end
@@ -44,6 +52,10 @@ module TurtleLab
     # Where the host reaches each port of the guest. Vagrant moves a forwarded port that is taken.
     def endpoints(lab)
       address = lab.node(@machine.name)["vm"]
+      unless @machine.provider_name == :virtualbox
+        return %w[client peer].to_h { |kind| [lab.port(kind), "#{address}:#{lab.port(kind)}"] }
+      end
+
       # Not the capability forwarded_ports: it locks Vagrant's machine index, and Vagrant can leak
       # that lock when it kills the thread that watched the boot.
       @machine.provider.driver.read_forwarded_ports.to_h do |_, _, host, guest|

@@ -1,12 +1,17 @@
 require_relative "lab_error"
 require_relative "lab_config"
+require_relative "box"
+require_relative "box_preflight"
 require_relative "box_selector"
 require_relative "bundle_builder"
 require_relative "guest_shell"
 require_relative "host_preflight"
 require_relative "machine_record"
+require_relative "network_preflight"
 require_relative "node_provisioner"
+require_relative "provider_preflight"
 require_relative "start_provisioner"
+require_relative "up_failure_reporter"
 
 module TurtleLab
   # Registers the Vagrantfile's two provisioners. Vagrant's own file provisioner will not do: it
@@ -15,5 +20,6 @@ module TurtleLab
     name "turtlelab"
     provisioner(:turtle_node) { NodeProvisioner }
     provisioner(:turtle_start) { StartProvisioner }
+    action_hook(:turtle_up_failure, :machine_action_up) { |hook| hook.prepend(UpFailureReporter) }
   end
 end

@@ -13,8 +13,7 @@ module TurtleLab
       guest.write("/etc/turtled/lab.env",
                   "TURTLED_HEAP=#{lab["heap"] || "256m"}\nTURTLED_LAB_SWITCH=on\n")
       guest.run("start turtled", <<~SCRIPT)
-        timeout #{START_TIMEOUT} systemctl start turtled ||
-          { journalctl --unit=turtled --output=cat --no-pager --lines=20; exit 1; }
+        timeout #{START_TIMEOUT} systemctl start turtled
         echo turtled is running
       SCRIPT
       await_health(lab, guest) if lab.node(machine.name) == lab.nodes.last

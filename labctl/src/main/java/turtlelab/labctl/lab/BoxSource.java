@@ -6,9 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 
 /**
- * The key {@code box} of a lab: the name of a Vagrant box, or its URL with a checksum.
+ * The key {@code box} of a lab: the name of a Vagrant box, or the URL of a box or a catalog.
  *
- * @param written a text, or an object with {@code url} and optionally {@code sha256}
+ * @param written a text, or an object with {@code url} and optionally {@code name} and {@code
+ *     sha256}
  */
 public record BoxSource(@JsonValue JsonNode written) {
 
@@ -19,7 +20,7 @@ public record BoxSource(@JsonValue JsonNode written) {
     public BoxSource {
         if (!written.isTextual() && !isDownload(written)) {
             throw new IllegalArgumentException(
-                    "use a name, or { url: URL, sha256: CHECKSUM } with 64 hex digits");
+                    "use a name, or { url: URL } with an optional name and sha256 (64 hex digits)");
         }
     }
 
@@ -29,7 +30,9 @@ public record BoxSource(@JsonValue JsonNode written) {
 
     private static boolean isDownload(JsonNode box) {
         boolean hasChecksum = box.path("sha256").asText().matches("\\p{XDigit}{64}");
-        return box.path("url").isTextual() && box.size() == (hasChecksum ? 2 : 1);
+        boolean hasName = box.path("name").isTextual() && !box.path("name").asText().isEmpty();
+        int validKeys = 1 + (hasChecksum ? 1 : 0) + (hasName ? 1 : 0);
+        return box.path("url").isTextual() && box.size() == validKeys;
     }
 
     /** The name or the URL. */

@@ -15,7 +15,7 @@ public final class LabFileTemplate {
             # Where they run: local (processes), netns, docker, vagrant or cloud
             #driver: local
 
-            # What Vagrant's machines boot: a name, or { url: URL, sha256: CHECKSUM }
+            # What Vagrant's machines boot: a name, or { url: URL } of a .box file or a catalog
             #box: centos/stream10
 
             # What they run: turtled, or etcd, if it is installed

@@ -101,6 +101,8 @@ class VagrantAdoptionTest {
         assertThat(state().recorded().orElseThrow().box())
                 .hasToString("my.box")
                 .isEqualTo(LabFile.read(file).box());
+        Files.writeString(file, "box: { name: my/box, url: catalog.json }");
+        assertThat(LabFile.read(file).box()).hasToString("catalog.json");
         Files.writeString(file, "box: { url: my.box, sha256: abc }");
         assertThatThrownBy(() -> LabFile.read(file)).hasMessageContaining(":1: box: use a name");
     }

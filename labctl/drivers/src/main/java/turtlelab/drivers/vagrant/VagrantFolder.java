@@ -29,7 +29,7 @@ public record VagrantFolder(Path project) {
                                         || Files.exists(it.resolve(SSH_CONFIG)));
     }
 
-    /** {@code TURTLES} and {@code LAB_NET} as the existing machines were created with them. */
+    /** The variables, such as {@code TURTLES}, that the existing machines were created with. */
     public Optional<Map<String, String>> variables() {
         return hasLab() ? read(variablesFile()) : Optional.empty();
     }

@@ -1,0 +1,71 @@
+require "ipaddr"
+require "socket"
+
+module TurtleLab
+  # Checks that the lab's /24 is free on the host and inside the machines.
+  class NetworkPreflight
+    Interface = Struct.new(:name, :address, :network)
+
+    # The network of each machine's first adapter.
+    MANAGEMENT = { virtualbox: "10.0.2", libvirt: "192.168.121" }.freeze
+    # VirtualBox allows host-only networks only here.
+    CANDIDATES = (56..63).map { |number| "192.168.#{number}" }.freeze
+
+    def self.host_interfaces
+      Socket.getifaddrs.filter_map do |interface|
+        next unless interface.addr&.ipv4?
+
+        address = interface.addr.ip_address
+        mask = interface.netmask&.ipv4? ? interface.netmask.ip_address : 24
+        Interface.new(interface.name, address, IPAddr.new(address).mask(mask))
+      end
+    end
+
+    def initialize(lab, provider, interfaces = self.class.host_interfaces)
+      @lab = lab
+      @provider = provider
+      @interfaces = interfaces
+    end
+
+    # Yields a warning for an overlap that the machines can start with.
+    def run
+      if MANAGEMENT[@provider] == @lab.prefix
+        raise LabError, "#{@provider} itself uses #{@lab.prefix}.0/24 in each machine. #{fix}"
+      end
+
+      other = overlapping(@lab.prefix).find { |interface| !provider_owns?(interface) } or return
+      overlap = "The lab's network #{@lab.prefix}.0/24 overlaps this host's #{other.name} " \
+                "(#{other.address}/#{other.network.prefix})"
+      raise LabError, "#{overlap}. #{fix}" if joined_by_host? && inside?(other)
+
+      yield "#{overlap}: the lab hides those addresses, which may include your name server. #{fix}"
+    end
+
+    private
+
+    def joined_by_host?
+      @provider != :virtualbox || @lab.host_only?
+    end
+
+    def inside?(interface)
+      interface.address.start_with?("#{@lab.prefix}.")
+    end
+
+    def overlapping(prefix)
+      network = IPAddr.new("#{prefix}.0/24")
+      @interfaces.select { |it| it.network.include?(network) || network.include?(it.network) }
+    end
+
+    # The host's own end of a private network has the first address.
+    def provider_owns?(interface)
+      joined_by_host? && interface.address == "#{@lab.prefix}.1" &&
+        (@provider != :libvirt || interface.name.start_with?("virbr"))
+    end
+
+    def fix
+      free = CANDIDATES.find { |prefix| overlapping(prefix).empty? } || "172.30.0"
+      first = @lab.recorded? || @lab.machines? ? "`labctl down` and then " : ""
+      "Choose another network: #{first}`LAB_NET=#{free} vagrant up`."
+    end
+  end
+end

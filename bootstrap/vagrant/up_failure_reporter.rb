@@ -1,0 +1,72 @@
+module TurtleLab
+  # A middleware around `vagrant up`. To an error of Vagrant or the provider, it adds the fix if one
+  # is known, and says whether the machine is left.
+  class UpFailureReporter
+    REGISTRY_FIX = "Vagrant's public registry of boxes closes at the end of 2026. Use " \
+                   "centos/stream10 or almalinux/10, or name the box's own source in lab.yaml: " \
+                   "box: { url: URL } (a .box file or a catalog).".freeze
+    BOOT_FIX = "The guest did not boot or cannot be reached. A release 10 needs an x86-64-v3 " \
+               "CPU, which some hypervisors hide: run `vagrant destroy`, then " \
+               "`LAB_BOX=centos/stream9 vagrant up`.".freeze
+    FIXES = {
+      /VERR_VMX_IN_VMX_ROOT_MODE/ => "KVM holds the CPU: run `sudo modprobe -r kvm_intel`.",
+      /VERR_SVM_IN_USE/ => "KVM holds the CPU: run `sudo modprobe -r kvm_amd`.",
+      /VERR_VM_DRIVER_NOT_INSTALLED|kernel module is not loaded|vboxdrv/ =>
+        "VirtualBox's kernel driver is not loaded: run `sudo modprobe vboxdrv`. With Secure " \
+        "Boot, the module must be signed.",
+      /VERR_(VMX|SVM)_(NO_|\w*DISABLED)|(domain|virt) ?type.*kvm|kvm.*No such/i =>
+        "There is no hardware virtualization: enable it in the firmware. Without it, libvirt " \
+        "works slowly after `export LAB_ACCELERATION=none`.",
+      /Network is already in use|conflicts with/ =>
+        "The lab's network is in use on this host: choose another, as `LAB_NET=192.168.57`.",
+      /libvirt-sock|virtqemud-sock|polkit/ =>
+        "Start libvirtd, join the group libvirt (`sudo usermod -aG libvirt $USER`), and log in " \
+        "again."
+    }.freeze
+
+    def initialize(app, _env)
+      @app = app
+    end
+
+    def call(env)
+      @app.call(env)
+    rescue LabError, Vagrant::Errors::VagrantInterrupt
+      raise
+    rescue StandardError => e
+      machine = env[:machine]
+      lines = [fix(e, machine), remains(machine)].compact
+      raise if lines.empty?
+
+      raise LabError, [e.message.strip, "", *lines].join("\n")
+    end
+
+    private
+
+    def fix(error, machine)
+      case error
+      when Vagrant::Errors::BoxAddShortNotFound then REGISTRY_FIX
+      when Vagrant::Errors::DownloaderError, Vagrant::Errors::BoxMetadataDownloadError,
+           Vagrant::Errors::BoxUnpackageFailure, Vagrant::Errors::BoxChecksumMismatch
+        download_fix(machine)
+      when Vagrant::Errors::VMBootTimeout, Vagrant::Errors::VMBootBadState then BOOT_FIX
+      else FIXES.find { |pattern, _| error.message.match?(pattern) }&.last
+      end
+    end
+
+    def download_fix(machine)
+      box = BoxSelector.new(LabConfig.new(machine.env.root_path.to_s)).for(machine.provider_name)
+      return REGISTRY_FIX unless box.url
+
+      "The box comes from #{box.source}\n`vagrant up` tries again. Other ways to get a box:\n" \
+        "#{box.alternatives}"
+    end
+
+    # Vagrant and libvirt remove a new machine after some errors, and keep it after others.
+    def remains(machine)
+      return unless machine.data_dir.join("id").exist?
+
+      "#{machine.name} exists but is not ready: `vagrant up` continues, `vagrant destroy` " \
+        "removes it. For a bug report: `labctl doctor --report`."
+    end
+  end
+end
