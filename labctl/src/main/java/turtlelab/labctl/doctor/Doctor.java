@@ -16,7 +16,9 @@ public record Doctor(LiveLab lab, Map<String, String> environment) {
         findings.addAll(new MachineChecks(lab).findings());
         findings.addAll(new ProgramChecks(lab).findings());
         findings.addAll(new DriverChecks(lab, environment).findings());
-        findings.addAll(new VmChecks(lab, environment, Path.of("/")).findings());
+        boolean arm = "aarch64".equals(System.getProperty("os.arch"));
+        findings.addAll(
+                new VmChecks(lab, environment, Path.of("/"), HostAddress.list(), arm).findings());
         findings.addAll(new CertificateChecks(lab).findings());
         findings.addAll(new NodeChecks(lab).findings());
         findings.addAll(new DnsChecks(lab).findings());

@@ -1,14 +1,11 @@
 package turtlelab.labctl.doctor;
 
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import turtlelab.drivers.Drivers;
 import turtlelab.drivers.local.LocalDriver;
+import turtlelab.drivers.vagrant.VagrantDriver;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.preflight.Diagnostic;
 
@@ -30,7 +27,9 @@ record DriverChecks(LiveLab lab, Map<String, String> environment) {
                                                 "driver "
                                                         + driver
                                                         + ": its programs are installed")));
-        if (lab.folder().recorded().isEmpty() && !lab.driver().hasExternalNodes()) {
+        if (!driver.equals(VagrantDriver.NAME) // VmChecks knows the provider's own interfaces
+                && lab.folder().recorded().isEmpty()
+                && !lab.driver().hasExternalNodes()) {
             findings.add(network());
         }
         return findings;
@@ -50,7 +49,10 @@ record DriverChecks(LiveLab lab, Map<String, String> environment) {
         var first = lab.lab().nodes().getFirst().vm();
         var prefix = first.substring(0, first.lastIndexOf('.') + 1);
         var what = "network %s0/24".formatted(prefix);
-        return interfaceOn(prefix)
+        return HostAddress.list().stream()
+                .filter(it -> it.address().startsWith(prefix))
+                .findFirst()
+                .map(HostAddress::link)
                 .map(
                         link ->
                                 Diagnostic.problem(
@@ -58,19 +60,5 @@ record DriverChecks(LiveLab lab, Map<String, String> environment) {
                                         "take down the lab that has it, or choose other vm"
                                                 + " addresses in lab.yaml"))
                 .orElseGet(() -> Diagnostic.ok(what + " is free"));
-    }
-
-    private static Optional<String> interfaceOn(String prefix) {
-        try {
-            return Collections.list(NetworkInterface.getNetworkInterfaces()).stream()
-                    .filter(
-                            link ->
-                                    Collections.list(link.getInetAddresses()).stream()
-                                            .anyMatch(it -> it.getHostAddress().startsWith(prefix)))
-                    .map(NetworkInterface::getName)
-                    .findFirst();
-        } catch (SocketException _) { // then there is no network at all
-            return Optional.empty();
-        }
     }
 }

@@ -15,9 +15,20 @@ import turtlelab.labctl.lab.LiveLab;
  * The box that the VMs will boot, selected by the same rules as in the Vagrantfile.
  *
  * @param name the box, or the release that the Packer image is based on
- * @param isPackerImage whether it is the Packer image
  */
-record VagrantBox(String name, boolean isPackerImage) {
+record VagrantBox(String name, Source source) {
+
+    /** Where the box comes from. */
+    enum Source {
+        PACKER,
+        /** A URL of CentOS, AlmaLinux or the user. */
+        URL,
+        /** AlmaLinux, because CentOS has no box for this provider and CPU. */
+        FALLBACK,
+        /** Vagrant's registry, unless the box was added before. */
+        REGISTRY,
+    }
+
     static final String LIBVIRT = "libvirt";
     static final String VIRTUALBOX = "virtualbox";
 
@@ -26,22 +37,39 @@ record VagrantBox(String name, boolean isPackerImage) {
     private static final Pattern END_OF_LIFE =
             Pattern.compile("centos/[78]|generic/.*|bento/centos-[78].*|.*centos[-/]?stream-?8.*");
 
+    private static final Pattern CENTOS = Pattern.compile("centos/stream(9|10)");
+    private static final Pattern WITH_URL =
+            Pattern.compile("almalinux/(9|10|10-x86_64_v2)|.*://.*");
+
     /** Precedence: {@code LAB_BOX}, then the Packer image, then lab.yaml. */
-    static VagrantBox of(LiveLab lab, Map<String, String> environment, String provider) {
-        var named = environment.get("LAB_BOX");
-        if (named != null) {
-            return new VagrantBox(named, false);
+    static VagrantBox of(LiveLab lab, Map<String, String> variables, String provider, boolean arm) {
+        var chosen = variables.getOrDefault("LAB_BOX", "");
+        if (!chosen.isEmpty()) {
+            return named(chosen, provider, arm);
         }
         var baked = lab.folder().path().resolveSibling("packer/output/metadata.json");
         var image =
                 Files.exists(baked) ? packerImage(baked, provider) : Optional.<VagrantBox>empty();
-        var box = lab.lab().box().toString();
-        boolean isReplaced = box.equals(FORMER_DEFAULT) && !isArm();
-        return image.orElse(new VagrantBox(isReplaced ? BoxSource.DEFAULT.toString() : box, false));
+        if (image.isPresent()) {
+            return image.get();
+        }
+        var box = lab.lab().box();
+        if (box.written().isObject()) {
+            return new VagrantBox(box.toString(), Source.URL);
+        }
+        var name = box.toString().equals(FORMER_DEFAULT) ? BoxSource.DEFAULT : box;
+        return named(name.toString(), provider, arm);
     }
 
-    private static boolean isArm() {
-        return "aarch64".equals(System.getProperty("os.arch"));
+    private static VagrantBox named(String name, String provider, boolean arm) {
+        var centos = CENTOS.matcher(name);
+        if (!centos.matches()) {
+            return new VagrantBox(
+                    name, WITH_URL.matcher(name).matches() ? Source.URL : Source.REGISTRY);
+        }
+        return !arm && (provider.equals(LIBVIRT) || provider.equals(VIRTUALBOX))
+                ? new VagrantBox(name, Source.URL)
+                : new VagrantBox("almalinux/" + centos.group(1), Source.FALLBACK);
     }
 
     private static Optional<VagrantBox> packerImage(Path metadata, String provider) {
@@ -52,7 +80,10 @@ record VagrantBox(String name, boolean isPackerImage) {
                     .valueStream()
                     .filter(it -> it.findValuesAsText("name").contains(provider))
                     .reduce((_, later) -> later)
-                    .map(it -> new VagrantBox(it.path("description").asText(release), true));
+                    .map(
+                            it ->
+                                    new VagrantBox(
+                                            it.path("description").asText(release), Source.PACKER));
         } catch (IOException e) {
             throw new LabException(
                     LabException.Kind.CONFIGURATION,
@@ -61,20 +92,15 @@ record VagrantBox(String name, boolean isPackerImage) {
         }
     }
 
-    /** CentOS publishes its boxes for x86_64 only. */
-    boolean isUnpublished() {
-        return isArm() && name.startsWith("centos/stream");
-    }
-
     boolean isEndOfLife() {
         return END_OF_LIFE.matcher(name).matches();
     }
 
     /** The x86-64 microarchitecture level that it requires. */
     int level() {
-        if (name.matches(".*centos[-/]?stream-?10.*")) {
+        if (name.matches(".*centos[-/]?stream-?10.*|.*almalinux/10")) {
             return 3;
         }
-        return name.matches(".*centos[-/]?stream-?9.*") ? 2 : 1;
+        return name.matches(".*centos[-/]?stream-?9.*|.*almalinux/(9|10-x86_64_v2)") ? 2 : 1;
     }
 }

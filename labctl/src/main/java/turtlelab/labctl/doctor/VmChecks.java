@@ -3,17 +3,15 @@ package turtlelab.labctl.doctor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.regex.Pattern;
 import turtlelab.drivers.api.HostTools;
 import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.vagrant.VagrantDriver;
 import turtlelab.drivers.vagrant.VagrantFolder;
@@ -25,30 +23,31 @@ import turtlelab.labctl.render.SizeFormat;
  * Doctor checks of what the {@code vagrant} driver needs to create VMs, apart from its programs.
  *
  * @param root the parent of {@code /proc} and {@code /etc}
+ * @param host the host's addresses
+ * @param arm whether the host's CPU is arm64
  */
-record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
+record VmChecks(
+        LiveLab lab,
+        Map<String, String> environment,
+        Path root,
+        List<HostAddress> host,
+        boolean arm) {
 
     private static final long MIB = 1024 * 1024;
     private static final String DEFAULT_MEMORY = "1024";
     private static final String QEMU = "qemu-system-x86_64";
-    private static final Pattern QEMU_WITHOUT_AVX =
-            Pattern.compile("version ([0-6][.]|7[.][01][.])");
-
-    private static final Pattern VIRTUALBOX_WITHOUT_V3 = Pattern.compile("(?m)^([0-6]|7[.]0)[.]");
-
-    /** The addresses that VirtualBox allows for host-only networks by default. */
-    private static final Pattern HOST_ONLY = Pattern.compile("192\\.168\\.(5[6-9]|6[0-3])\\..*");
 
     List<Diagnostic> findings() {
         if (!lab.lab().driver().equals(VagrantDriver.NAME)) {
             return List.of();
         }
         var findings = new ArrayList<Diagnostic>();
-        findings.add(provider());
+        findings.addAll(providerChecks().findings());
         findings.add(acceleration());
         findings.add(memory());
         findings.add(image());
-        virtualBoxNetwork().ifPresent(findings::add);
+        var address = lab.lab().nodes().getFirst().vm();
+        findings.addAll(new VmNetworkChecks(chosenProvider(), address, root).check(host));
         if (lab.driver().hasExternalNodes()) {
             lab.lab().nodes().forEach(node -> faultTools(node).ifPresent(findings::add));
         }
@@ -65,29 +64,26 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
                 environment.getOrDefault(
                         "VAGRANT_DEFAULT_PROVIDER",
                         has("VBoxManage") ? VagrantBox.VIRTUALBOX : VagrantBox.LIBVIRT);
-        return new VagrantFolder(lab.folder().path().resolveSibling(""))
-                .provider()
-                .orElse(preferred);
+        return machines().provider().orElse(preferred);
     }
 
-    private Diagnostic provider() {
-        if (chosenProvider().equals(VagrantBox.VIRTUALBOX)) {
-            return has("VBoxManage")
-                    ? Diagnostic.ok("provider: VirtualBox")
-                    : Diagnostic.problem(
-                            "provider: VirtualBox (VBoxManage) is not installed",
-                            "install it, or unset VAGRANT_DEFAULT_PROVIDER");
-        }
-        return has("virsh")
-                ? Diagnostic.ok("provider: libvirt (vagrant plugin list must show vagrant-libvirt)")
-                : Diagnostic.problem(
-                        "provider: neither VirtualBox (VBoxManage) nor libvirt (virsh) is"
-                                + " installed",
-                        "install VirtualBox, or apt install vagrant-libvirt libvirt-daemon-system");
+    private VagrantFolder machines() {
+        return new VagrantFolder(lab.folder().path().resolveSibling(""));
+    }
+
+    private ProviderChecks providerChecks() {
+        return new ProviderChecks(chosenProvider(), environment, root);
+    }
+
+    /** The environment, over the variables that existing machines were created with. */
+    private Map<String, String> variables() {
+        var variables = new HashMap<>(machines().variables().orElse(Map.of()));
+        variables.putAll(environment);
+        return variables;
     }
 
     private boolean isEmulated() {
-        return "none".equals(environment.get("LAB_ACCELERATION"));
+        return "none".equals(variables().get("LAB_ACCELERATION"));
     }
 
     private Diagnostic acceleration() {
@@ -115,7 +111,7 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
     }
 
     private Diagnostic memory() {
-        var requested = environment.getOrDefault("LAB_MEMORY", DEFAULT_MEMORY);
+        var requested = variables().getOrDefault("LAB_MEMORY", DEFAULT_MEMORY);
         if (!requested.matches("[0-9]{3,6}")) {
             return Diagnostic.problem("LAB_MEMORY=" + requested, "use megabytes, at least 512");
         }
@@ -145,42 +141,47 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
     }
 
     private Diagnostic image() {
-        var box = VagrantBox.of(lab, environment, chosenProvider());
+        var box = VagrantBox.of(lab, variables(), chosenProvider(), arm);
         if (box.isEndOfLife()) {
             return Diagnostic.problem(
                     "box %s: no longer maintained".formatted(box.name()),
                     "box: centos/stream10 in lab.yaml, or LAB_BOX");
         }
-        if (box.isUnpublished()) {
-            return Diagnostic.problem(
-                    "box %s: CentOS publishes none for arm64".formatted(box.name()),
-                    "build the image (packer/README.md), or box: { url: URL } in lab.yaml");
+        if (arm) {
+            return box.source() == VagrantBox.Source.FALLBACK
+                            && chosenProvider().equals(VagrantBox.LIBVIRT)
+                    ? Diagnostic.problem(
+                            "neither CentOS nor AlmaLinux has a box for libvirt on arm64",
+                            "packer/build libvirt, or box: { url: URL } in lab.yaml")
+                    : describe(box);
         }
         var tooOld = isEmulated() ? emulatedLevel(box) : level(box.name(), box.level());
-        var what =
-                box.isPackerImage()
-                        ? "image: built by Packer (packer/output)"
-                        : "image: box %s; `vagrant up` installs the programs".formatted(box.name());
-        return tooOld.or(() -> virtualBoxLevel(box)).orElse(Diagnostic.ok(what));
+        return tooOld.or(() -> virtualBoxLevel(box)).orElse(describe(box));
+    }
+
+    private static Diagnostic describe(VagrantBox box) {
+        var what = "image: box " + box.name();
+        return switch (box.source()) {
+            case PACKER -> Diagnostic.ok("image: built by Packer (packer/output)");
+            case URL -> Diagnostic.ok(what + "; `vagrant up` installs the programs");
+            case FALLBACK -> Diagnostic.ok(what + ", since CentOS has none for this host");
+            case REGISTRY ->
+                    Diagnostic.note(
+                            what + " has no URL, and the public registry closes at the end of 2026",
+                            "unless `vagrant box list` shows it: box: { url: URL } in lab.yaml");
+        };
     }
 
     private Optional<Diagnostic> virtualBoxLevel(VagrantBox box) {
-        boolean isTooOld =
-                box.level() == 3
-                        && chosenProvider().equals(VagrantBox.VIRTUALBOX)
-                        && has("VBoxManage")
-                        && VIRTUALBOX_WITHOUT_V3.matcher(version("VBoxManage")).find();
-        return isTooOld
-                ? Optional.of(
-                        Diagnostic.problem(
-                                "box %s does not boot on this VirtualBox".formatted(box.name()),
-                                "install VirtualBox 7.1.12 or newer, or LAB_BOX=centos/stream9"))
-                : Optional.empty();
-    }
-
-    private String version(String program) {
-        var command = ShellCommand.of(HostTools.find(environment, program), "--version");
-        return new LocalShell(Duration.ofSeconds(10)).run(command).out();
+        if (box.level() < 3
+                || !chosenProvider().equals(VagrantBox.VIRTUALBOX)
+                || !providerChecks().isOlder("VBoxManage", "7.1.0")) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                Diagnostic.note(
+                        "box %s may not boot on VirtualBox before 7.1".formatted(box.name()),
+                        "if so: install VirtualBox 7.1.12 or newer, or LAB_BOX=centos/stream9"));
     }
 
     /** Empty for a machine that is down, which the checks of the nodes report. */
@@ -201,10 +202,10 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
 
     /** The Vagrantfile requests an x86-64-v3 CPU, but old QEMU versions omit AVX. */
     private Optional<Diagnostic> emulatedLevel(VagrantBox box) {
-        if (box.level() < 3 || !has(QEMU)) {
+        if (box.level() < 3) {
             return Optional.empty();
         }
-        return QEMU_WITHOUT_AVX.matcher(version(QEMU)).find()
+        return providerChecks().isOlder(QEMU, "7.2.0")
                 ? Optional.of(
                         Diagnostic.problem(
                                 "box %s needs x86-64-v3, which this QEMU cannot emulate"
@@ -225,41 +226,5 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
                         cpu.level() == 2
                                 ? "LAB_BOX=centos/stream9"
                                 : "another machine, or --driver local"));
-    }
-
-    /**
-     * VirtualBox allows few ranges for host-only networks; the host cannot reach any other network.
-     */
-    private Optional<Diagnostic> virtualBoxNetwork() {
-        var address = lab.lab().nodes().getFirst().vm();
-        if (!chosenProvider().equals(VagrantBox.VIRTUALBOX)) {
-            return Optional.empty();
-        }
-        if (!HOST_ONLY.matcher(address).matches()) {
-            return Optional.of(
-                    Diagnostic.note(
-                            ("VirtualBox: the network of %s is unreachable from this host; client"
-                                                    + " ports")
-                                            .formatted(address)
-                                    + " are forwarded",
-                            "LAB_NET=192.168.56 creates a reachable one"));
-        }
-        return Optional.of(allowed(root.resolve("etc/vbox/networks.conf"), address));
-    }
-
-    private static Diagnostic allowed(Path file, String address) {
-        var what = "VirtualBox: host-only network of " + address;
-        try (var lines = Files.lines(file)) {
-            var ranges = lines.map(String::strip).filter(line -> line.startsWith("*")).toList();
-            boolean covers = ranges.stream().anyMatch(line -> CidrRange.anyContains(line, address));
-            return covers
-                    ? Diagnostic.ok(what)
-                    : Diagnostic.problem(
-                            "%s: %s does not allow it".formatted(what, file),
-                            "add the line: * %s0/24"
-                                    .formatted(address.substring(0, address.lastIndexOf('.') + 1)));
-        } catch (IOException _) { // without the file this range is allowed
-            return Diagnostic.ok(what);
-        }
     }
 }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,8 @@ class VmChecksTest {
     @TempDir Path root;
     @TempDir Path project;
     private final Map<String, String> environment = new HashMap<>();
+    private final List<HostAddress> host = new ArrayList<>();
+    private boolean arm;
 
     @BeforeEach
     void aGoodMachine() throws IOException {
@@ -63,7 +66,20 @@ class VmChecksTest {
         write("proc/meminfo", "MemTotal: 1 kB\nMemAvailable: %d kB\n".formatted(gigabytes << 20));
     }
 
+    private void version(String program, String output) throws IOException {
+        program(program);
+        write("bin/" + program, "#!/bin/sh\necho " + output + "\n");
+    }
+
     private List<Diagnostic> problems(String box, String network) {
+        return findings(box, network).stream().filter(Diagnostic::isProblem).toList();
+    }
+
+    private String findings(String box) {
+        return findings(box, "10.0.0").toString();
+    }
+
+    private List<Diagnostic> findings(String box, String network) {
         var node = new NodeSpec("turtle1", "127.0.0.2", network + ".2");
         var other = new NodeSpec("turtle2", "127.0.0.3", network + ".3");
         var lab =
@@ -76,8 +92,7 @@ class VmChecksTest {
                         box,
                         List.of(node, other));
         var live = TestLabs.live(lab, new RecordingDriver(), project);
-        return new VmChecks(live, environment, root)
-                .findings().stream().filter(Diagnostic::isProblem).toList();
+        return new VmChecks(live, environment, root, host, arm).findings();
     }
 
     private List<Diagnostic> problems() {
@@ -130,13 +145,80 @@ class VmChecksTest {
     }
 
     @Test
-    void stream10NeedsVirtualBox71() throws IOException {
-        program("VBoxManage");
-        write("bin/VBoxManage", "#!/bin/sh\necho 7.0.20r163906\n");
-        onlyProblem(problems(), "does not boot on this VirtualBox", "7.1.12");
-        assertThat(problems("centos/stream9", "10.0.0")).isEmpty();
-        write("bin/VBoxManage", "#!/bin/sh\necho 7.1.12r169651\n");
+    void stream10OnVirtualBox70IsOnlyANote() throws IOException {
+        version("VBoxManage", "7.0.16_Ubuntur162802");
         assertThat(problems()).isEmpty();
+        assertThat(findings("centos/stream10")).contains("may not boot");
+        assertThat(findings("centos/stream9")).doesNotContain("may not boot");
+        version("VBoxManage", "7.1.12r169651");
+        assertThat(findings("centos/stream10")).doesNotContain("may not boot");
+    }
+
+    @Test
+    void vagrantMustKnowTheVirtualBox() throws IOException {
+        version("VBoxManage", "7.1.12r169651");
+        version("vagrant", "Vagrant 2.3.4");
+        onlyProblem(problems(), "does not support VirtualBox 7.1.12", "Vagrant 2.4.2");
+        version("vagrant", "Vagrant 2.4.9");
+        assertThat(problems()).isEmpty();
+        version("VBoxManage", "7.3.0r1");
+        onlyProblem(problems(), "does not support VirtualBox 7.3.0", "VirtualBox 7.2");
+    }
+
+    @Test
+    void whatKeepsAProviderFromStartingMachinesIsNoted() throws IOException {
+        environment.put("USER", "ada");
+        write("etc/group", "libvirt:x:108:adam\n");
+        assertThat(findings("centos/stream10")).contains("usermod -aG libvirt ada");
+        write("etc/group", "libvirt:x:108:adam,ada\n");
+        assertThat(findings("centos/stream10")).doesNotContain("usermod");
+        program("VBoxManage");
+        write("sys/module/kvm_amd/refcnt", "0");
+        assertThat(findings("centos/stream10")).contains("modprobe -r kvm_amd");
+    }
+
+    @Test
+    void aProviderWithoutPrivateNetworksIsAProblem() {
+        environment.put("VAGRANT_DEFAULT_PROVIDER", "hyperv");
+        onlyProblem(problems(), "private network", "virtualbox");
+        environment.put("VAGRANT_DEFAULT_PROVIDER", "parallels");
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void armHostsGetAlmaLinuxExceptUnderLibvirt() throws IOException {
+        arm = true;
+        onlyProblem(problems(), "libvirt on arm64", "packer/build libvirt");
+        program("VBoxManage");
+        assertThat(problems()).isEmpty();
+        assertThat(findings("centos/stream10")).contains("box almalinux/10");
+    }
+
+    @Test
+    void aBoxWithoutAUrlIsNoted() {
+        assertThat(findings("bento/rockylinux-9")).contains("public registry");
+        assertThat(findings("almalinux/9")).doesNotContain("public registry");
+    }
+
+    @Test
+    void theBoxOfExistingMachinesIsRemembered() throws IOException {
+        var machine = Files.createDirectories(project.resolve(".vagrant/machines/turtle1/libvirt"));
+        Files.createFile(machine.resolve("id"));
+        Files.writeString(
+                project.resolve(".vagrant/turtlelab.json"), "{\"LAB_BOX\": \"centos/stream9\"}");
+        assertThat(findings("centos/stream10")).contains("box centos/stream9");
+    }
+
+    @Test
+    void aLanOnTheLabsNetworkIsAProblemWhereTheHostJoinsIt() throws IOException {
+        host.add(new HostAddress("virbr1", "10.0.0.1"));
+        assertThat(problems()).isEmpty();
+        host.add(new HostAddress("wlan0", "10.0.0.77"));
+        onlyProblem(problems(), "in use by interface wlan0", "LAB_NET=192.168.56");
+        program("VBoxManage");
+        host.add(new HostAddress("vboxnet0", "192.168.56.1"));
+        assertThat(problems()).isEmpty();
+        assertThat(problems("centos/stream10", "192.168.56")).isEmpty();
     }
 
     @Test
