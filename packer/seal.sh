@@ -41,10 +41,7 @@ rm -f /etc/ssh/ssh_host_*
 if command -v grubby >/dev/null; then grubby --update-kernel=ALL --args=net.ifnames=0; fi
 
 # The first link asks for its address, whatever hardware it has.
-if [ -d /etc/network ]; then
-    mkdir -p /etc/network/interfaces.d
-    printf 'allow-hotplug eth0\niface eth0 inet dhcp\n' >/etc/network/interfaces.d/management
-elif [ -d /etc/NetworkManager/system-connections ]; then
+if command -v nmcli >/dev/null; then
     profile=/etc/NetworkManager/system-connections/management.nmconnection
     install -m 0600 /dev/null "$profile"
     cat >"$profile" <<'PROFILE'
@@ -62,6 +59,9 @@ PROFILE
     mkdir -p /etc/NetworkManager/conf.d
     printf '[main]\nno-auto-default=interface-name:eth1\n' \
         >/etc/NetworkManager/conf.d/40-turtlelab-image.conf
+elif [ -d /etc/network ]; then
+    mkdir -p /etc/network/interfaces.d
+    printf 'allow-hotplug eth0\niface eth0 inet dhcp\n' >/etc/network/interfaces.d/management
 fi
 
 : >/etc/machine-id
