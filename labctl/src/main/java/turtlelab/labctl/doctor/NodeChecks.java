@@ -22,7 +22,7 @@ record NodeChecks(LiveLab lab) {
     List<Diagnostic> findings() {
         var nodes = lab.lab().nodes();
         var addressCheck = new AddressCheck(lab);
-        var idle = nodes.stream().filter(addressCheck::isLocal).filter(this::isIdle).toList();
+        var idle = nodes.stream().filter(addressCheck::usesLoopback).filter(this::isIdle).toList();
         var findings = new ArrayList<>(addressCheck.findings(idle));
         findings.addAll(new LeftoverDataCheck(lab).findings(nodes));
         if (lab.folder().recorded().isPresent()) {

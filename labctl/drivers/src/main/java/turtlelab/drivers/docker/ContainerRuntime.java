@@ -1,5 +1,6 @@
 package turtlelab.drivers.docker;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +15,15 @@ import turtlelab.drivers.api.NodeSpec;
  * have that name as a label, so they are found even if labctl was killed right after creating them.
  *
  * @param context the user and the connection settings that the CLI uses
+ * @param ports empty if the host reaches the containers directly, and in labs of earlier releases,
+ *     which publish the client port unchanged on each node's {@code local} address
  */
-record ContainerRuntime(ContainerCli cli, String lab, String context, ContainerMode mode) {
+record ContainerRuntime(
+        ContainerCli cli,
+        String lab,
+        String context,
+        ContainerMode mode,
+        Optional<PublishedPorts> ports) {
 
     private static final String LABEL = "turtlelab";
     private static final String SOURCE = "{{range .Mounts}}{{.Source}}{{end}}";
@@ -27,7 +35,24 @@ record ContainerRuntime(ContainerCli cli, String lab, String context, ContainerM
     /** The runtime that a new lab of this name would use. */
     static ContainerRuntime of(Map<String, String> environment, String lab) {
         var cli = ContainerCli.require(environment);
-        return new ContainerRuntime(cli, lab, context(environment), ContainerMode.of(cli));
+        return new ContainerRuntime(
+                cli, lab, context(environment), ContainerMode.of(cli), Optional.empty());
+    }
+
+    /** The runtime of a new lab, with ports for these nodes if it has to publish them. */
+    ContainerRuntime withFreePorts(List<NodeSpec> nodes) {
+        return mode == ContainerMode.DIRECT ? this : with(PublishedPorts.freeFor(nodes));
+    }
+
+    /** Takes over the lab's peer port, which is unknown until a node has this settings file. */
+    ContainerRuntime withPeerPortOf(Path settings) {
+        return ports.filter(_ -> Files.exists(settings))
+                .map(it -> with(new PublishedPorts(it.base(), ListenPorts.read(settings).peer())))
+                .orElse(this);
+    }
+
+    private ContainerRuntime with(PublishedPorts published) {
+        return new ContainerRuntime(cli, lab, context, mode, Optional.of(published));
     }
 
     /**
@@ -42,12 +67,37 @@ record ContainerRuntime(ContainerCli cli, String lab, String context, ContainerM
         }
         var cli = ContainerCli.locate(lines.get(1), environment);
         var mode = lines.size() > 3 ? ContainerMode.valueOf(lines.get(3)) : ContainerMode.DIRECT;
-        return Optional.of(new ContainerRuntime(cli, lines.get(0), lines.get(2), mode));
+        var ports = lines.stream().skip(4).findFirst().map(PublishedPorts::parse);
+        return Optional.of(new ContainerRuntime(cli, lines.get(0), lines.get(2), mode, ports));
     }
 
     /** The lines of the lab's resource file. */
     List<String> lines() {
-        return List.of(lab, cli.program(), context, mode.name());
+        return Stream.concat(
+                        Stream.of(lab, cli.program(), context, mode.name()),
+                        ports.map(PublishedPorts::line).stream())
+                .toList();
+    }
+
+    /** {@code HOST:PORT} at which this machine reaches that port of the node. */
+    String endpoint(NodeSpec node, int port) {
+        var address = mode == ContainerMode.DIRECT ? node.vm() : node.local();
+        return ports.map(it -> it.endpoint(node, port)).orElse(address + ":" + port);
+    }
+
+    /** The flags for {@code create} that publish the ports of this settings file. */
+    List<String> publishFlags(NodeSpec node, Path settings) {
+        if (mode == ContainerMode.DIRECT) {
+            return List.of();
+        }
+        var inside = ListenPorts.read(settings);
+        var published =
+                ports.isPresent()
+                        ? List.of(inside.client(), inside.peer())
+                        : List.of(inside.client());
+        return published.stream()
+                .map(port -> "--publish=" + endpoint(node, port) + ":" + port)
+                .toList();
     }
 
     private static String context(Map<String, String> environment) {

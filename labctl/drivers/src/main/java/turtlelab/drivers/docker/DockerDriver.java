@@ -120,9 +120,7 @@ public final class DockerDriver implements Driver {
 
     @Override
     public String endpoint(NodeSpec node, int port) {
-        return recorded().map(ContainerRuntime::mode).orElse(ContainerMode.DIRECT).address(node)
-                + ":"
-                + port;
+        return recorded().map(it -> it.endpoint(node, port)).orElse(node.vm() + ":" + port);
     }
 
     @Override
@@ -134,7 +132,7 @@ public final class DockerDriver implements Driver {
     public void create(List<NodeSpec> nodes, Consumer<String> progress) {
         checkImage(runtime().cli());
         var network = ContainerNetwork.of(nodes);
-        resources.locked(() -> resources.write(runtime().lines()));
+        resources.locked(() -> recordRuntime(nodes));
         var runtime = runtime();
         network.create(runtime, state.toString());
         for (var node : nodes) {
@@ -143,6 +141,14 @@ public final class DockerDriver implements Driver {
                 runtime.cli().expect(createArgs(runtime, node, network.name()));
             }
         }
+    }
+
+    private void recordRuntime(List<NodeSpec> nodes) {
+        var runtime = recorded().orElseGet(() -> runtime().withFreePorts(nodes));
+        for (var node : nodes) {
+            runtime = runtime.withPeerPortOf(location(node).conf());
+        }
+        resources.write(runtime.lines());
     }
 
     private static void checkImage(ContainerCli cli) {
@@ -161,7 +167,8 @@ public final class DockerDriver implements Driver {
         args.addAll(List.of("--network", network, "--ip", node.vm()));
         // Z relabels the directory; without it SELinux denies the container access.
         args.addAll(List.of("--volume", home + ":" + home + ":Z", "--user", user()));
-        args.addAll(runtime.mode().flags(node, location(node).conf()));
+        args.addAll(runtime.publishFlags(node, location(node).conf()));
+        args.addAll(runtime.mode().userFlags());
         args.addAll(List.of("--stop-timeout", "10", IMAGE));
         args.addAll(List.of("/bin/sh", "-c", daemon(node)));
         return args;

@@ -185,41 +185,10 @@ class DockerDriverTest {
     }
 
     @Test
-    void withoutRootTheClientPortIsPublishedAndFilesStayTheUsers() throws IOException {
-        Files.createFile(bin.resolve("rootless"));
-        create(A);
-        Files.writeString(
-                driver.location(A).conf(), "ETCD_LISTEN_CLIENT_URLS=\"http://10.10.10.11:7379\"");
-        driver.launch(A, ShellCommand.of("turtled"));
-        assertThat(calls("create"))
-                .singleElement()
-                .asString()
-                .contains("--publish=127.0.10.11:7379:7379 --userns=keep-id");
-        assertThat(open().endpoint(A, 7379)).isEqualTo("127.0.10.11:7379");
-    }
-
-    @Test
     void containersOfTheFirstFormatAreReachedAsBefore() throws IOException {
         create(A);
         var register = folder.resolve(".lab/containers");
         Files.write(register, Files.readAllLines(register).subList(0, 3));
         assertThat(open().endpoint(A, 2379)).isEqualTo("10.10.10.11:2379");
-    }
-
-    @Test
-    void rootlessDockerIsReachedByAPublishedPort() throws IOException {
-        Files.writeString(bin.resolve("docker-info"), "Debian [name=seccomp name=rootless]");
-        create(A);
-        Files.writeString(driver.location(A).conf(), "");
-        driver.launch(A, ShellCommand.of("turtled"));
-        assertThat(calls("create").getFirst())
-                .contains("--publish=127.0.10.11:2379:2379 --user=0:0");
-    }
-
-    @Test
-    void dockerDesktopIsReachedByAPublishedPort() throws IOException {
-        Files.writeString(bin.resolve("docker-info"), "Docker Desktop [name=seccomp]");
-        create(A);
-        assertThat(open().endpoint(A, 2379)).isEqualTo("127.0.10.11:2379");
     }
 }

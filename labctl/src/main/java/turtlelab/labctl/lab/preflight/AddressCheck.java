@@ -1,16 +1,20 @@
 package turtlelab.labctl.lab.preflight;
 
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import turtlelab.common.base.Deadline;
+import turtlelab.drivers.api.HostPorts;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.RelayMode;
 
-/** A check that local nodes can bind their addresses and ports. */
+/** A check that local nodes, and containers that publish ports, can bind them. */
 public record AddressCheck(LiveLab lab, LoopbackAddresses loopback) {
+
+    private static final String LOOPBACK = "127.";
 
     /** Offered only for a new lab: an existing one ignores changes to its file. */
     private static final String ALTERNATIVE =
@@ -23,46 +27,73 @@ public record AddressCheck(LiveLab lab, LoopbackAddresses loopback) {
 
     /** The findings for these stopped nodes; remote nodes are skipped. */
     public List<Diagnostic> findings(List<NodeSpec> nodes) {
-        var local = nodes.stream().filter(this::isLocal).toList();
-        var lacking = loopback.missing(local.stream().map(this::address).toList());
+        var local = nodes.stream().filter(this::usesLoopback).toList();
+        var lacking = loopback.missing(local.stream().map(this::address).distinct().toList());
         var findings = new ArrayList<Diagnostic>(loopback.problem(lacking).stream().toList());
         local.stream()
                 .filter(node -> !lacking.contains(address(node)))
-                .flatMap(this::checkPorts)
+                .flatMap(node -> isLocal(node) ? checkPorts(node) : checkPublishedPorts(node))
                 .forEach(findings::add);
         return findings;
     }
 
     /** Whether the node's address is one of this machine's own. */
     public boolean isLocal(NodeSpec node) {
-        return address(node).startsWith("127.");
+        return lab.driver().location(node).address().startsWith(LOOPBACK);
+    }
+
+    /** Whether the node listens on a loopback address of this machine, or publishes ports there. */
+    public boolean usesLoopback(NodeSpec node) {
+        return isLocal(node) || (lab.hasLocalFiles(node) && address(node).startsWith(LOOPBACK));
     }
 
     private String address(NodeSpec node) {
-        return lab.driver().location(node).address();
+        return isLocal(node)
+                ? lab.driver().location(node).address()
+                : published(node, lab.lab().ports().client()).getHost();
     }
 
-    /** A port in use is no problem if another labctl has started the node meanwhile. */
+    private URI published(NodeSpec node, int port) {
+        return URI.create(lab.lab().url(lab.driver().endpoint(node, port)));
+    }
+
+    private Stream<Diagnostic> checkPublishedPorts(NodeSpec node) {
+        var ports = lab.lab().ports();
+        var published =
+                Stream.of(ports.client(), ports.peer())
+                        .map(it -> published(node, it).getPort())
+                        .toList();
+        published.forEach(port -> awaitRelease(node, port));
+        return check(node, published.stream(), "");
+    }
+
     private Stream<Diagnostic> checkPorts(NodeSpec node) {
         var ports = lab.lab().ports();
         var alternative = lab.folder().isRecorded() ? "" : ALTERNATIVE;
-        lab.faultDaemon().relayModeOf(node).of(ports).forEach(port -> awaitRelay(node, port));
+        lab.faultDaemon().relayModeOf(node).of(ports).forEach(port -> awaitRelease(node, port));
         var backendPorts =
                 lab.faultDaemon().relayMode().orElse(RelayMode.NONE).of(ports).stream()
                         .map(RelayMode::backendPort);
-        return Stream.concat(Stream.of(ports.client(), ports.peer()), backendPorts)
-                .map(port -> new PortCheck(node.name(), address(node), port).check(alternative))
+        return check(
+                node,
+                Stream.concat(Stream.of(ports.client(), ports.peer()), backendPorts),
+                alternative);
+    }
+
+    /** A port in use is no problem if another labctl has started the node meanwhile. */
+    private Stream<Diagnostic> check(NodeSpec node, Stream<Integer> ports, String alternative) {
+        return ports.map(port -> new PortCheck(node.name(), address(node), port).check(alternative))
                 .filter(it -> !it.isProblem() || lab.process(node).isEmpty());
     }
 
-    /** The relay releases a port shortly after its daemon has exited. */
-    private void awaitRelay(NodeSpec node, int port) {
+    /** The relay or the container runtime releases a port shortly after the daemon has exited. */
+    private void awaitRelease(NodeSpec node, int port) {
         try {
             Deadline.in(Duration.ofSeconds(5), lab.time())
                     .await(
                             Duration.ofMillis(20),
                             () ->
-                                    LoopbackAddresses.canListen(address(node), port)
+                                    HostPorts.canListen(address(node), port)
                                             || lab.process(node).isPresent());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

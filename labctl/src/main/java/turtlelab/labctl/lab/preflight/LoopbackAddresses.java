@@ -1,13 +1,10 @@
 package turtlelab.labctl.lab.preflight;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import turtlelab.drivers.api.HostPorts;
 
 /**
  * The loopback addresses of this machine. Linux has all of 127/8; macOS has 127.0.0.1 and its
@@ -22,18 +19,8 @@ public record LoopbackAddresses(boolean isMac, Predicate<String> has) {
     /** Those that this machine has now. */
     public static LoopbackAddresses ofThisMachine() {
         var system = System.getProperty("os.name", "");
-        return new LoopbackAddresses(system.startsWith("Mac"), it -> canListen(it, ANY_PORT));
-    }
-
-    /** Whether the address and port can be bound now. */
-    public static boolean canListen(String address, int port) {
-        try (var socket = new ServerSocket()) {
-            socket.setReuseAddress(true);
-            socket.bind(new InetSocketAddress(InetAddress.ofLiteral(address), port));
-            return true;
-        } catch (IOException _) { // in use, or not an address of this machine
-            return false;
-        }
+        return new LoopbackAddresses(
+                system.startsWith("Mac"), it -> HostPorts.canListen(it, ANY_PORT));
     }
 
     /**

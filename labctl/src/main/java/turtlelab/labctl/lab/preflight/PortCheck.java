@@ -3,6 +3,7 @@ package turtlelab.labctl.lab.preflight;
 import java.net.InetSocketAddress;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import turtlelab.drivers.api.HostPorts;
 
 /**
  * A check that a port can be bound on an address.
@@ -18,7 +19,7 @@ public record PortCheck(String owner, String address, int port) {
      */
     public Diagnostic check(String alternative) {
         var what = "%s: %s:%d".formatted(owner, address, port);
-        if (LoopbackAddresses.canListen(address, port)) {
+        if (HostPorts.canListen(address, port)) {
             return Diagnostic.ok(what + " is free");
         }
         var holder = PortHolder.of(new InetSocketAddress(address, port));
