@@ -2,6 +2,7 @@ package turtlelab.drivers.cloud;
 
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import turtlelab.common.base.Clock;
@@ -12,6 +13,7 @@ import turtlelab.drivers.cloud.AwsSigner.Credentials;
 final class Ec2Client {
     private static final String TAG = "turtlelab";
     private static final String VERSION = "2016-11-15";
+    private static final String DATA_DEVICE = "/dev/sdf";
 
     private final CloudProfile profile;
     private final Ec2Transport transport;
@@ -40,13 +42,21 @@ final class Ec2Client {
         return Ec2Responses.instances(transport.send(call));
     }
 
+    /** The devices of the image, such as its root, whose volumes would outlive an instance. */
+    List<String> persistentDevices() {
+        var call = call("DescribeImages");
+        call.put("ImageId.1", profile.image());
+        return Ec2Responses.persistentDevices(transport.send(call));
+    }
+
     /**
      * Launches an instance.
      *
      * @param token the idempotency token
+     * @param devices the image's devices whose volumes are to be deleted with the instance
      * @return the instance ID; empty if the response has none
      */
-    String run(String lab, NodeSpec node, String token) {
+    String run(String lab, NodeSpec node, String token, List<String> devices) {
         var call = call("RunInstances");
         call.put("ImageId", profile.image());
         call.put("InstanceType", profile.type());
@@ -59,11 +69,7 @@ final class Ec2Client {
         if (!profile.zone().isEmpty()) {
             call.put("Placement.AvailabilityZone", profile.zone());
         }
-        if (profile.disk() > 0) {
-            call.put("BlockDeviceMapping.1.DeviceName", "/dev/sdf");
-            call.put("BlockDeviceMapping.1.Ebs.VolumeSize", "" + profile.disk());
-            call.put("BlockDeviceMapping.1.Ebs.DeleteOnTermination", "true");
-        }
+        volumes(call, devices);
         call.put("TagSpecification.1.ResourceType", "instance");
         tag(call, 1, "Name", node.name());
         tag(call, 2, TAG, lab);
@@ -71,6 +77,21 @@ final class Ec2Client {
                 .map(Ec2Instance::id)
                 .findFirst()
                 .orElse("");
+    }
+
+    private void volumes(Map<String, String> call, List<String> ofImage) {
+        var devices = new LinkedHashSet<String>();
+        if (profile.disk() > 0) {
+            devices.add(DATA_DEVICE);
+            call.put("BlockDeviceMapping.1.Ebs.VolumeSize", "" + profile.disk());
+        }
+        devices.addAll(ofImage);
+        int number = 1;
+        for (var device : devices) {
+            var prefix = "BlockDeviceMapping.%d.".formatted(number++);
+            call.put(prefix + "DeviceName", device);
+            call.put(prefix + "Ebs.DeleteOnTermination", "true");
+        }
     }
 
     /** A public address requires a network interface, which must then hold all network settings. */

@@ -24,4 +24,9 @@ final class Ec2Exception extends LabException {
     boolean hadNoEffect() {
         return hadNoEffect;
     }
+
+    /** Whether the API rejected the call, and would reject it again. */
+    boolean isRejection() {
+        return hadNoEffect && !code.isEmpty() && !code.equals(Ec2Transport.THROTTLED);
+    }
 }

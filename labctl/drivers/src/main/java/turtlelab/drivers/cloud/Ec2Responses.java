@@ -33,10 +33,28 @@ final class Ec2Responses {
                     .map(Ec2Responses::instance)
                     .toList();
         } catch (SAXException | IOException e) {
-            throw new LabException(
-                    LabException.Kind.UNAVAILABLE,
-                    "cannot parse the cloud's response: " + e.getMessage());
+            throw unparsable(e);
         }
+    }
+
+    /** The device names of the EBS volumes that an image does not delete with its instances. */
+    static List<String> persistentDevices(String xml) {
+        try {
+            return elements(parse(xml).getElementsByTagName("blockDeviceMapping")).stream()
+                    .flatMap(mappings -> children(mappings).stream())
+                    .filter(it -> child(it, "ebs").isPresent())
+                    .filter(it -> !text(it, "ebs", "deleteOnTermination").equals("true"))
+                    .map(it -> text(it, "deviceName"))
+                    .toList();
+        } catch (SAXException | IOException e) {
+            throw unparsable(e);
+        }
+    }
+
+    private static LabException unparsable(Exception cause) {
+        return new LabException(
+                LabException.Kind.UNAVAILABLE,
+                "cannot parse the cloud's response: " + cause.getMessage());
     }
 
     private static Ec2Instance instance(Element item) {

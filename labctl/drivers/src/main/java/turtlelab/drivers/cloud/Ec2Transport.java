@@ -24,7 +24,7 @@ import turtlelab.drivers.cloud.AwsSigner.Credentials;
  */
 final class Ec2Transport {
     private static final String FORM = "application/x-www-form-urlencoded; charset=utf-8";
-    private static final String THROTTLED = "RequestLimitExceeded";
+    static final String THROTTLED = "RequestLimitExceeded";
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int MAX_ATTEMPTS = 6;
 

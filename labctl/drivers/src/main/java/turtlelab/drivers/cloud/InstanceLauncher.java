@@ -35,11 +35,12 @@ record InstanceLauncher(InstanceFleet fleet, NodeSpec node, Consumer<String> pro
 
     private boolean send(LaunchRequest request, boolean isFirst) {
         var requests = fleet.requests();
+        var devices = persistentDevices();
         progress.accept("%s: launching an instance".formatted(node.name()));
         requests.save(request);
         try {
-            requests.save(
-                    request.withInstanceId(fleet.ec2().run(requests.tag(), node, request.token())));
+            var id = fleet.ec2().run(requests.tag(), node, request.token(), devices);
+            requests.save(request.withInstanceId(id));
             return true;
         } catch (Ec2Exception e) {
             boolean tokenUsed = e.hasCode("IdempotentInstanceTerminated");
@@ -51,6 +52,21 @@ record InstanceLauncher(InstanceFleet fleet, NodeSpec node, Consumer<String> pro
             }
             progress.accept("%s: %s; trying again".formatted(node.name(), e.getMessage()));
             return false;
+        }
+    }
+
+    /** Credentials that may launch instances need not be allowed to describe images. */
+    private List<String> persistentDevices() {
+        try {
+            return fleet.ec2().persistentDevices();
+        } catch (Ec2Exception e) {
+            if (!e.isRejection()) {
+                throw e;
+            }
+            progress.accept(
+                    "%s: the image's volumes may outlive the instance, since %s"
+                            .formatted(node.name(), e.getMessage()));
+            return List.of();
         }
     }
 

@@ -307,6 +307,23 @@ class CloudDriverTest {
         assertThat(Ec2Transport.host(URI.create("http://a.test:443"))).isEqualTo("a.test:443");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"/dev/sda1", "/dev/xvda", "/dev/sdf"})
+    void noVolumeOutlivesItsInstanceWhateverTheImageSays(String device) {
+        cloud.imageVolumes.clear();
+        cloud.imageVolumes.put(device, false);
+        up(ONE);
+        assertThat(cloud.keptVolumes(first())).isEmpty();
+    }
+
+    @Test
+    void credentialsThatMayNotDescribeImagesStillLaunchWithAWarning() {
+        cloud.mayDescribeImages = false;
+        up(ONE);
+        assertThat(cloud.states()).containsExactly("etcd-1 running");
+        assertThat(told).anyMatch(it -> it.matches("etcd-1: .*may outlive.*DescribeImages.*"));
+    }
+
     private void api(String url) throws IOException {
         var file = folder.resolve("cloud.yaml");
         Files.writeString(file, Files.readString(file).replace(cloud.url(), url));

@@ -8,11 +8,13 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import turtlelab.common.base.Clock;
 
 /**
@@ -28,6 +30,11 @@ final class FakeEc2 implements AutoCloseable {
 
     /** The number of launch requests to execute while dropping their responses. */
     int unanswered;
+
+    /** The image's EBS volumes, and whether it has them deleted with the instance. */
+    final Map<String, Boolean> imageVolumes = new TreeMap<>(Map.of("/dev/xvda", true));
+
+    boolean mayDescribeImages = true;
 
     private final Clock time;
     private final HttpServer server;
@@ -85,8 +92,69 @@ final class FakeEc2 implements AutoCloseable {
             case "RunInstances" -> run(form);
             case "TerminateInstances" -> change(form.get("InstanceId.1"), "shutting-down");
             case "StartInstances" -> change(form.get("InstanceId.1"), "pending");
-            default -> describe(form.get("Filter.1.Name"), form.get("Filter.1.Value.1"));
+            case "DescribeInstances" ->
+                    describe(form.get("Filter.1.Name"), form.get("Filter.1.Value.1"));
+            case "DescribeImages" -> describeImage(form.get("ImageId.1"));
+            default -> error(400, "InvalidAction", form.get("Action"));
         };
+    }
+
+    private Reply describeImage(String id) {
+        if (!mayDescribeImages) {
+            return error(403, "UnauthorizedOperation", "You are not authorized.");
+        }
+        if (!refusal.isEmpty() || !"ami-7".equals(id)) {
+            return error(400, "InvalidAMIID.NotFound", refusal);
+        }
+        var volume =
+                "<item><deviceName>%s</deviceName><ebs><snapshotId>snap-1</snapshotId>"
+                        + "<deleteOnTermination>%s</deleteOnTermination></ebs></item>";
+        var volumes =
+                imageVolumes.entrySet().stream()
+                        .map(it -> volume.formatted(it.getKey(), it.getValue()))
+                        .collect(Collectors.joining());
+        return new Reply(
+                200,
+                """
+                <DescribeImagesResponse><imagesSet><item><imageId>ami-7</imageId>
+                  <blockDeviceMapping>%s
+                    <item><deviceName>/dev/sdb</deviceName>
+                      <virtualName>ephemeral0</virtualName></item>
+                  </blockDeviceMapping>
+                </item></imagesSet></DescribeImagesResponse>
+                """
+                        .formatted(volumes));
+    }
+
+    /** The volumes of an instance that would outlive it. */
+    List<String> keptVolumes(FakeInstance instance) {
+        var volumes = new TreeMap<>(imageVolumes);
+        for (var mapping : mappings(instance.order)) {
+            volumes.put(
+                    instance.order.get(mapping + "DeviceName"),
+                    "true".equals(instance.order.get(mapping + "Ebs.DeleteOnTermination")));
+        }
+        return volumes.keySet().stream().filter(device -> !volumes.get(device)).toList();
+    }
+
+    private static List<String> mappings(Map<String, String> form) {
+        return IntStream.iterate(1, i -> i + 1)
+                .mapToObj("BlockDeviceMapping.%d."::formatted)
+                .takeWhile(mapping -> form.containsKey(mapping + "DeviceName"))
+                .toList();
+    }
+
+    /** Each device appears once, and one that the image lacks needs a size. */
+    private boolean hasValidMappings(Map<String, String> form) {
+        var seen = new HashSet<String>();
+        for (var mapping : mappings(form)) {
+            var device = form.get(mapping + "DeviceName");
+            boolean hasSize = form.containsKey(mapping + "Ebs.VolumeSize");
+            if (!seen.add(device) || !(hasSize || imageVolumes.containsKey(device))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private Reply run(Map<String, String> form) {
@@ -103,6 +171,9 @@ final class FakeEc2 implements AutoCloseable {
         }
         if (form.containsKey("SubnetId") && form.containsKey("NetworkInterface.1.DeviceIndex")) {
             return error(400, "InvalidParameterCombination", "");
+        }
+        if (!hasValidMappings(form)) {
+            return error(400, "InvalidBlockDeviceMapping", "");
         }
         if (made.address().matches(".*[.]([0-3]|255)")) {
             return error(400, "InvalidParameterValue", made.address() + " is reserved");
