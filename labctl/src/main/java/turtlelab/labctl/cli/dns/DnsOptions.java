@@ -1,6 +1,7 @@
 package turtlelab.labctl.cli.dns;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.xbill.DNS.TSIG;
@@ -56,7 +57,7 @@ public final class DnsOptions {
             defaultValue = "server",
             description =
                     "The DNS provider: ${COMPLETION-CANDIDATES}. Cloudflare credentials are read"
-                            + " from LABCTL_DNS_EMAIL and LABCTL_DNS_KEY.")
+                            + " from LABCTL_DNS_TOKEN, or LABCTL_DNS_EMAIL and LABCTL_DNS_KEY.")
     private ProviderKind providerKind = ProviderKind.server;
 
     @Option(
@@ -107,20 +108,37 @@ public final class DnsOptions {
                             OptionValues.address("--server", server),
                             NodeRecords.name(domain()),
                             tsig());
-            case cloudflare -> {
-                var environment = run.session().environment();
-                var account =
-                        new CloudDnsProvider.Account(
-                                api,
-                                environment.getOrDefault("LABCTL_DNS_EMAIL", ""),
-                                environment.getOrDefault("LABCTL_DNS_KEY", ""));
-                if (account.email().isEmpty() || account.key().isEmpty()) {
-                    throw OptionValues.invalid(
-                            "set LABCTL_DNS_EMAIL and LABCTL_DNS_KEY to the account's credentials");
-                }
-                yield CloudDnsProvider.open(account, domain(), run.session().context().time());
-            }
+            case cloudflare ->
+                    CloudDnsProvider.open(
+                            account(run.session().environment()),
+                            domain(),
+                            run.session().context().time());
         };
+    }
+
+    private CloudDnsProvider.Account account(Map<String, String> environment) {
+        var token = credential(environment, "LABCTL_DNS_TOKEN");
+        if (!token.isEmpty()) {
+            return CloudDnsProvider.Account.withToken(api, token);
+        }
+        var email = credential(environment, "LABCTL_DNS_EMAIL");
+        var globalKey = credential(environment, "LABCTL_DNS_KEY");
+        if (email.isEmpty() || globalKey.isEmpty()) {
+            throw OptionValues.invalid(
+                    "set LABCTL_DNS_TOKEN to an API token that may edit the zone's records, or"
+                            + " LABCTL_DNS_EMAIL and LABCTL_DNS_KEY to the account's credentials");
+        }
+        return new CloudDnsProvider.Account(api, email, globalKey);
+    }
+
+    /** The HTTP client would quote an invalid header value in its exception. */
+    private static String credential(Map<String, String> environment, String variable) {
+        var value = environment.getOrDefault(variable, "").strip();
+        if (!value.matches("\\p{Graph}*")) {
+            throw OptionValues.invalid(
+                    variable + ": use printable ASCII characters without spaces");
+        }
+        return value;
     }
 
     private Optional<TSIG> tsig() {

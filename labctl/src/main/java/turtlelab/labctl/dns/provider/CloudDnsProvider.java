@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.xbill.DNS.DClass;
+import org.xbill.DNS.Name;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.SRVRecord;
 import org.xbill.DNS.TextParseException;
@@ -30,43 +31,69 @@ public final class CloudDnsProvider implements DnsProvider {
 
     private final CloudDnsClient api;
     private final String zone;
+    private final Name domain;
 
-    private CloudDnsProvider(CloudDnsClient api, String zone) {
+    private CloudDnsProvider(CloudDnsClient api, String zone, Name domain) {
         this.api = api;
         this.zone = zone;
+        this.domain = domain;
     }
 
-    /** The API's base URL and credentials. */
-    public record Account(String base, String email, String key) {
+    /**
+     * The API's base URL and credentials. The secret is never printed.
+     *
+     * @param base such as {@code https://api.cloudflare.com/client/v4}
+     * @param email empty if the secret is an API token, and not the account's global key
+     */
+    public record Account(String base, String email, String secret) {
+
+        public static Account withToken(String base, String token) {
+            return new Account(base, "", token);
+        }
+
+        Map<String, String> headers() {
+            return email.isEmpty()
+                    ? Map.of("Authorization", "Bearer " + secret)
+                    : Map.of("X-Auth-Email", email, "X-Auth-Key", secret);
+        }
+
         @Override
         public String toString() {
-            return email + " at " + base;
+            return (email.isEmpty() ? "of this token" : email) + " at " + base;
         }
     }
 
     /**
-     * Finds the zone of this domain.
+     * Finds the zone of this domain: the domain itself, or the nearest one above it.
      *
      * @throws LabException when the account has none
      */
     public static CloudDnsProvider open(Account account, String domain, Clock time) {
-        var credentials = new CloudDnsClient.Credentials(account.email(), account.key());
-        var api = new CloudDnsClient(account.base(), credentials, time);
-        for (var zone : api.get("/zones?name=" + encoded(domain))) {
-            if (zone.path("name").asText().equals(domain)) {
-                return new CloudDnsProvider(api, zone.path("id").asText());
+        var api = new CloudDnsClient(account, time);
+        var name = NodeRecords.name(domain).canonicalize();
+        // A zone has at least two labels besides the root.
+        for (var above = name;
+                above.equals(name) || above.labels() > 2;
+                above = new Name(above, 1)) {
+            var wanted = above.toString(true);
+            for (var zone : api.get("/zones?name=" + encoded(wanted))) {
+                if (zone.path("name").asText().equals(wanted)) {
+                    return new CloudDnsProvider(api, zone.path("id").asText(), name);
+                }
             }
         }
         throw new LabException(
                 LabException.Kind.CONFIGURATION,
-                "the account %s has no zone '%s'".formatted(account, domain));
+                "the account %s has no zone '%s' and none above it".formatted(account, domain));
     }
 
+    /** Those of the domain only: the rest of its zone is not the lab's. */
     @Override
     public List<Record> records() {
-        var records = new ArrayList<Record>();
-        entries("").forEach(entry -> record(entry).ifPresent(records::add));
-        return records;
+        return entries("").stream()
+                .flatMap(entry -> record(entry).stream())
+                .filter(record -> record.getName().subdomain(domain))
+                .toList();
     }
 
     @Override
@@ -74,7 +101,7 @@ public final class CloudDnsProvider implements DnsProvider {
         for (var record : records) {
             var entry = find(record);
             if (entry.isEmpty()) {
-                api.post(path(""), body(record));
+                api.post(path(""), body(record), () -> find(record).isPresent());
             } else if (entry.get().path("ttl").asLong() != ttl(record)) {
                 api.put(path("/" + entry.get().path("id").asText()), body(record));
             }
@@ -89,7 +116,7 @@ public final class CloudDnsProvider implements DnsProvider {
     }
 
     private Optional<JsonNode> find(Record record) {
-        return entries("&name=" + encoded(record.getName().toString(true))).stream()
+        return entries("&name=" + encoded(record.getName().canonicalize().toString(true))).stream()
                 .filter(entry -> record(entry).filter(record::equals).isPresent())
                 .findFirst();
     }
@@ -153,7 +180,7 @@ public final class CloudDnsProvider implements DnsProvider {
                                         DClass.IN,
                                         entry.path("ttl").asLong(),
                                         new Tokenizer(entry.path("content").asText()),
-                                        org.xbill.DNS.Name.root));
+                                        Name.root));
                 case Type.SRV ->
                         Optional.of(
                                 new SRVRecord(
