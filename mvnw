@@ -32,7 +32,7 @@
 set -euf
 [ "${MVNW_VERBOSE-}" != debug ] || set -x
 
-# Turtle Lab's one addition: Maven itself runs on a JDK 25, which Spotless needs and the toolchains
+# Turtle Lab's addition: Maven itself runs on a JDK 25, which Spotless needs and the toolchains
 # plugin then accepts wherever it is installed. Without one, find-java offers a download.
 JAVA_HOME=$("$(dirname "$0")/labctl/bin/find-java" --offer javac) || exit 1
 export JAVA_HOME
@@ -118,6 +118,7 @@ while IFS="=" read -r key value; do
   case "${key-}" in
   distributionUrl) distributionUrl=$(trim "${value-}") ;;
   distributionSha256Sum) distributionSha256Sum=$(trim "${value-}") ;;
+  distributionTarSha256Sum) distributionTarSha256Sum=$(trim "${value-}") ;;
   esac
 done <"$scriptDir/.mvn/wrapper/maven-wrapper.properties"
 [ -n "${distributionUrl-}" ] || die "cannot read distributionUrl property in $scriptDir/.mvn/wrapper/maven-wrapper.properties"
@@ -184,6 +185,8 @@ verbose "Downloading to: $TMP_DOWNLOAD_DIR/$distributionUrlName"
 if ! command -v unzip >/dev/null; then
   distributionUrl="${distributionUrl%.zip}.tar.gz"
   distributionUrlName="${distributionUrl##*/}"
+  # Turtle Lab's addition: the other archive has another checksum.
+  distributionSha256Sum="${distributionTarSha256Sum:-${distributionSha256Sum-}}"
 fi
 
 # verbose opt
