@@ -31,8 +31,8 @@ final class SshAccess {
 
     private static final String FILE = VagrantFolder.SSH_CONFIG;
 
-    /** A socket path is limited to 107 bytes, of which OpenSSH needs 17 while creating it. */
-    private static final int MAX_SOCKET_PATH = 90;
+    /** macOS allows 103 bytes (Linux 107), of which OpenSSH needs 17 while creating the socket. */
+    private static final int MAX_SOCKET_PATH = 86;
 
     private final Path state;
     private final VagrantFolder machines;
