@@ -57,4 +57,17 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <resources>
+      <!-- The script that Vagrant's provisioner runs; labctl sends it to a machine over SSH. -->
+      <resource>
+        <directory>../../bootstrap</directory>
+        <includes>
+          <include>diagnose.sh</include>
+        </includes>
+        <targetPath>turtlelab/drivers/machine</targetPath>
+      </resource>
+    </resources>
+  </build>
 </project>

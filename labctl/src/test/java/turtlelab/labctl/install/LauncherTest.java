@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,5 +70,19 @@ class LauncherTest {
         assertThat(output.out()).isEmpty();
         assertThat(output.err()).startsWith("building: 0 s");
         assertThat(log).content().contains("@ node");
+    }
+
+    @Test
+    void labctlIsRebuiltWhenTheScriptThatItCarriesChanges() throws IOException {
+        var jar = Files.createDirectories(folder.resolve("labctl/target")).resolve("labctl.jar");
+        var script = Files.createDirectories(folder.resolve("bootstrap")).resolve("diagnose.sh");
+        Files.setLastModifiedTime(Files.createFile(jar), FileTime.fromMillis(20_000));
+        Files.setLastModifiedTime(Files.createFile(script), FileTime.fromMillis(10_000));
+        var check = "TURTLE_BUILD= root=$0; . \"$1\"; is_stale labctl labctl";
+        var isStale = ShellCommand.of("sh", "-c", check, "" + folder, SCRIPTS + "/freshness");
+        var shell = new LocalShell(Duration.ofSeconds(20));
+        assertThat(shell.run(isStale).succeeded()).isFalse();
+        Files.setLastModifiedTime(script, FileTime.fromMillis(30_000));
+        assertThat(shell.run(isStale).succeeded()).isTrue();
     }
 }

@@ -11,7 +11,6 @@ import turtlelab.drivers.api.NodeLocation;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.api.NodeState;
-import turtlelab.drivers.exec.CommandFailedException;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.Shell;
 import turtlelab.drivers.exec.ShellCommand;
@@ -54,7 +53,7 @@ public record SystemdUnit(Path state) {
      * cluster health. The output, including any failure, is appended to {@code NODE.log} in the
      * lab's state directory.
      *
-     * @throws LabException if the unit is missing or does not start
+     * @throws LabException if the unit is missing, or with the diagnosis if it does not start
      */
     public void launch(NodeSpec node, Shell shell, ShellCommand daemon) {
         var start =
@@ -65,8 +64,7 @@ public record SystemdUnit(Path state) {
                         + " [ $end -eq 124 ] || exit $end";
         var environment = ShellCommand.of(daemon.environmentLines()).commandLine();
         var script = start.formatted(NAME, SETTINGS, ENVIRONMENT, environment);
-        var command = ShellCommand.of("/bin/sh", "-c", script);
-        var output = shell.run(command);
+        var output = shell.run(ShellCommand.of("/bin/sh", "-c", script));
         append(startLog(node), output);
         if (output.exitCode() == NO_SUCH_UNIT) {
             throw new LabException(
@@ -76,8 +74,19 @@ public record SystemdUnit(Path state) {
                             .formatted(node.name()));
         }
         if (!output.succeeded()) {
-            throw new CommandFailedException(command, output);
+            throw startFailure(node, output, MachineDiagnosis.of(shell));
         }
+    }
+
+    /** The unit's status on stdout repeats the journal, but errors on stderr may be in no log. */
+    private static LabException startFailure(
+            NodeSpec node, ShellOutput output, MachineDiagnosis diagnosis) {
+        var details = output.err() + (diagnosis.isEmpty() ? output.out() : "");
+        var message =
+                diagnosis.explain(node.name() + " did not start")
+                        + System.lineSeparator()
+                        + details.indent(2);
+        return new LabException(LabException.Kind.UNAVAILABLE, message.strip());
     }
 
     private static void append(Path file, ShellOutput output) {

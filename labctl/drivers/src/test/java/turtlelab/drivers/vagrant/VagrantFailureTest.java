@@ -23,6 +23,7 @@ import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.api.NodeState;
 import turtlelab.drivers.exec.CommandFailedException;
+import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.ShellCommand;
 
@@ -140,8 +141,10 @@ class VagrantFailureTest {
     void aFullDiskIsReportedWithTheMachinesOutput() throws IOException {
         sshExitsWith(2, "/bin/sh: cannot create /etc/turtled/lab.env: No space left on device\n");
         assertThatThrownBy(() -> open().launch(TWO, DAEMON))
-                .isInstanceOf(CommandFailedException.class)
-                .hasMessageContaining("No space left on device");
+                .isInstanceOf(LabException.class)
+                .hasMessageStartingWith("turtle2 did not start")
+                .hasMessageContaining("No space left on device")
+                .hasMessageNotContaining("systemctl start");
     }
 
     @Test
@@ -192,5 +195,60 @@ class VagrantFailureTest {
         Files.writeString(folder.resolve(".vagrant/turtlelab.json"), "{}");
         assertThatThrownBy(() -> open().sshArgs(TWO)).isInstanceOf(MachineLostException.class);
         assertThat(bin.resolve("calls")).doesNotExist();
+    }
+
+    /** macOS allows 103 bytes, and OpenSSH appends 17 while it creates the socket. */
+    @Test
+    void connectionsAreSharedOnlyIfTheSocketsPathFitsOnMacOs() throws IOException {
+        var shortRoot = Files.createTempDirectory(Path.of("/tmp"), "s");
+        try {
+            assertThat(sshArgsWithSocketOf(86, shortRoot)).contains("-oControlMaster=auto");
+            assertThat(sshArgsWithSocketOf(87, shortRoot)).doesNotContain("-oControlMaster=auto");
+        } finally {
+            FileTree.remove(shortRoot);
+        }
+    }
+
+    private List<String> sshArgsWithSocketOf(int bytes, Path root) throws IOException {
+        var name = "x".repeat(bytes - (root + "//.lab/ssh-turtle2").length());
+        var state = Files.createDirectories(root.resolve(name)).resolve(".lab");
+        return new VagrantDriver(state, Map.of("PATH", bin.toString())).sshArgs(TWO);
+    }
+
+    @Test
+    void aUnitThatFailsIsReportedWithCauseAndFixFirst() throws IOException {
+        sshExitsWith(1, "Job for turtled.service failed.\n");
+        Files.writeString(
+                bin.resolve("diagnosis"),
+                """
+                journal of turtled:
+                  Failed to mark memory page as executable
+                fix: SELinux stops Java: run `vagrant provision`
+                fix: the disk is full: free some space
+                """);
+        assertThatThrownBy(() -> open().launch(TWO, DAEMON))
+                .isInstanceOfSatisfying(
+                        LabException.class,
+                        e -> assertThat(e.kind()).isEqualTo(LabException.Kind.UNAVAILABLE))
+                .hasMessage(
+                        """
+                        turtle2 did not start: SELinux stops Java
+                          fix: run `vagrant provision`
+                          also: the disk is full
+                          fix: free some space
+                          journal of turtled:
+                            Failed to mark memory page as executable
+                          Job for turtled.service failed.\
+                        """);
+    }
+
+    @Test
+    void theScriptOfTheProvisionerIsSentToTheMachine() throws IOException {
+        sshExitsWith(1, "");
+        assertThatThrownBy(() -> open().launch(TWO, DAEMON)).isInstanceOf(LabException.class);
+        var script = Files.readString(Path.of("../../bootstrap/diagnose.sh"));
+        assertThat(bin.resolve("commands"))
+                .content()
+                .contains(ShellCommand.of("sudo", "-n", "/bin/sh", "-c", script).commandLine());
     }
 }

@@ -10,6 +10,7 @@ import turtlelab.common.base.Deadline;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.machine.MachineDiagnosis;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.status.LabMembership;
@@ -162,6 +163,15 @@ public final class HealthWaiter {
     }
 
     private LabException died(NodeSpec node) {
+        var nonMemberFix = LabMembership.nonMemberFix(lab, node);
+        if (nonMemberFix.isEmpty() && lab.driver() instanceof MachineDriver machines) {
+            var diagnosis = MachineDiagnosis.of(machines.shell(node));
+            if (!diagnosis.isEmpty()) {
+                return new LabException(
+                        LabException.Kind.UNAVAILABLE,
+                        diagnosis.explain(node.name() + " died right after its start"));
+            }
+        }
         var log = log(node);
         var lines =
                 logTail(node).stream()
@@ -172,7 +182,7 @@ public final class HealthWaiter {
                 "%s died right after its start (%s); its log, %s, ends:%n%s"
                         .formatted(
                                 node.name(),
-                                LabMembership.nonMemberFix(lab, node).orElse("try `labctl doctor`"),
+                                nonMemberFix.orElse("try `labctl doctor`"),
                                 log,
                                 lines.isEmpty() ? "  (no output since this start)" : lines));
     }
