@@ -1,9 +1,9 @@
 package turtlelab.labctl.doctor;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.preflight.Diagnostic;
 
@@ -12,16 +12,27 @@ public record Doctor(LiveLab lab, Map<String, String> environment) {
 
     /** Returns the findings in the order of the checks. */
     public List<Diagnostic> examine() {
-        var findings = new ArrayList<Diagnostic>();
-        findings.addAll(new MachineChecks(lab).findings());
-        findings.addAll(new ProgramChecks(lab).findings());
-        findings.addAll(new DriverChecks(lab, environment).findings());
+        return checks().stream().flatMap(check -> check.get().stream()).toList();
+    }
+
+    /** The groups of checks, for a caller that goes on after one has thrown. */
+    public List<Supplier<List<Diagnostic>>> checks() {
         boolean arm = "aarch64".equals(System.getProperty("os.arch"));
-        findings.addAll(
-                new VmChecks(lab, environment, Path.of("/"), HostAddress.list(), arm).findings());
-        findings.addAll(new CertificateChecks(lab).findings());
-        findings.addAll(new NodeChecks(lab).findings());
-        findings.addAll(new DnsChecks(lab).findings());
-        return findings;
+        return List.of(
+                new MachineChecks(lab)::findings,
+                new ProgramChecks(lab)::findings,
+                new DriverChecks(lab, environment)::findings,
+                new VmChecks(lab, environment, Path.of("/"), HostAddress.list(), arm)::findings,
+                new CertificateChecks(lab)::findings,
+                new NodeChecks(lab)::findings,
+                new DnsChecks(lab)::findings);
+    }
+
+    /** A finding as text, with its fix on a second line. */
+    public static String format(Diagnostic finding) {
+        var line = "%-8s %s".formatted(finding.level(), finding.what());
+        return finding.fix().isEmpty()
+                ? line
+                : "%s%n         fix: %s".formatted(line, finding.fix());
     }
 }

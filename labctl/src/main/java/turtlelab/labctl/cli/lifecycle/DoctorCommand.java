@@ -1,16 +1,22 @@
 package turtlelab.labctl.cli.lifecycle;
 
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.common.base.Json;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.LabctlVersion;
 import turtlelab.labctl.cli.support.NodeCountOption;
+import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.doctor.Doctor;
+import turtlelab.labctl.doctor.report.BugReport;
+import turtlelab.labctl.doctor.report.ReportFile;
 import turtlelab.labctl.lab.preflight.Diagnostic;
 
 /** {@code labctl doctor}. */
@@ -24,9 +30,12 @@ import turtlelab.labctl.lab.preflight.Diagnostic;
             "%nExamples:",
             "  labctl doctor",
             "  labctl doctor --engine etcd --nodes 5",
-            "  labctl doctor --json"
+            "  labctl doctor --json",
+            "  labctl doctor --report"
         })
 public final class DoctorCommand implements Callable<Integer> {
+
+    private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(90);
 
     @Mixin private final LabOptions options = new LabOptions();
     @Mixin private final NodeCountOption count = new NodeCountOption();
@@ -34,8 +43,22 @@ public final class DoctorCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
+    @Option(
+            names = "--report",
+            arity = "0..1",
+            paramLabel = "FILE",
+            description =
+                    "Write the findings, versions, configuration and recent logs to a new file"
+                            + " (default: labctl-doctor.txt), without keys or passwords. Prints its"
+                            + " path, and exits with 0 even if there is a problem.")
+    private @Nullable String report;
+
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
+        if (report != null) {
+            writeReport(report);
+            return ExitCodes.OK;
+        }
         var session = options.session();
         var lab = options.planned(count.value());
         var findings = new Doctor(lab, session.environment()).examine();
@@ -49,6 +72,26 @@ public final class DoctorCommand implements Callable<Integer> {
         return problems == 0 ? ExitCodes.OK : ExitCodes.CHECK_FAILED;
     }
 
+    private void writeReport(String requested) throws InterruptedException {
+        if (json) {
+            throw OptionValues.invalid("--report writes text: leave out --json");
+        }
+        var session = options.session();
+        var file = ReportFile.in(session.folder(), requested);
+        var nodes = count.value();
+        var err = session.streams().err();
+        err.printf("Collecting the report; this takes at most %d s.%n", REPORT_TIMEOUT.toSeconds());
+        var collector =
+                new BugReport(
+                        options.labFile(),
+                        options.folder(),
+                        session.environment(),
+                        LabctlVersion.get());
+        file.write(collector.collect(() -> options.planned(nodes), REPORT_TIMEOUT));
+        err.println("Keys and passwords are removed, but read the file before you share it.");
+        session.streams().out().println(file.path());
+    }
+
     /** A finding in JSON. */
     private record FindingJson(String level, String what, String cure) {
         static FindingJson of(Diagnostic diagnostic) {
@@ -58,12 +101,7 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     private static void print(List<Diagnostic> findings, long problems, PrintStream out) {
-        for (var diagnostic : findings) {
-            out.println("%-8s %s".formatted(diagnostic.level(), diagnostic.what()));
-            if (!diagnostic.fix().isEmpty()) {
-                out.println("         fix: " + diagnostic.fix());
-            }
-        }
+        findings.forEach(it -> out.println(Doctor.format(it)));
         out.println(problems == 0 ? "No problem found." : "Problems: " + problems);
     }
 }

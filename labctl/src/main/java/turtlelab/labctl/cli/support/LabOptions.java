@@ -325,6 +325,11 @@ public final class LabOptions {
         return location().folder();
     }
 
+    /** The lab's file, which need not exist. */
+    public Path labFile() {
+        return location().file();
+    }
+
     private LabLocation location() {
         return LabLocation.of(file, session());
     }

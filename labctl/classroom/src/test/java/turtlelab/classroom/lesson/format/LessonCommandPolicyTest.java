@@ -36,6 +36,8 @@ class LessonCommandPolicyTest {
                 "labctl up --driver cloud",
                 "labctl up @arguments",
                 "labctl check --history x",
+                "labctl doctor --report",
+                "labctl doctor --report=x",
                 "labctl check /tmp/x",
                 "labctl fault script ../x.yaml",
                 "labctl dns add a --provider route53",
