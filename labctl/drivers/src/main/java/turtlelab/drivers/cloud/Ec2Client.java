@@ -2,7 +2,6 @@ package turtlelab.drivers.cloud;
 
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import turtlelab.common.base.Clock;
@@ -42,21 +41,21 @@ final class Ec2Client {
         return Ec2Responses.instances(transport.send(call));
     }
 
-    /** The devices of the image, such as its root, whose volumes would outlive an instance. */
-    List<String> persistentDevices() {
+    /** The volumes of the image, such as its root, that would outlive an instance. */
+    List<EbsVolume> persistentVolumes() {
         var call = call("DescribeImages");
         call.put("ImageId.1", profile.image());
-        return Ec2Responses.persistentDevices(transport.send(call));
+        return Ec2Responses.persistentVolumes(transport.send(call));
     }
 
     /**
      * Launches an instance.
      *
      * @param token the idempotency token
-     * @param devices the image's devices whose volumes are to be deleted with the instance
+     * @param ofImage the image's volumes that are to be deleted with the instance
      * @return the instance ID; empty if the response has none
      */
-    String run(String lab, NodeSpec node, String token, List<String> devices) {
+    String run(String lab, NodeSpec node, String token, List<EbsVolume> ofImage) {
         var call = call("RunInstances");
         call.put("ImageId", profile.image());
         call.put("InstanceType", profile.type());
@@ -69,7 +68,7 @@ final class Ec2Client {
         if (!profile.zone().isEmpty()) {
             call.put("Placement.AvailabilityZone", profile.zone());
         }
-        volumes(call, devices);
+        volumes(call, ofImage);
         call.put("TagSpecification.1.ResourceType", "instance");
         tag(call, 1, "Name", node.name());
         tag(call, 2, TAG, lab);
@@ -79,18 +78,21 @@ final class Ec2Client {
                 .orElse("");
     }
 
-    private void volumes(Map<String, String> call, List<String> ofImage) {
-        var devices = new LinkedHashSet<String>();
+    /** Repeats the image's sizes: AWS does not need them, but other implementations do. */
+    private void volumes(Map<String, String> call, List<EbsVolume> ofImage) {
+        var sizes = new LinkedHashMap<String, String>();
         if (profile.disk() > 0) {
-            devices.add(DATA_DEVICE);
-            call.put("BlockDeviceMapping.1.Ebs.VolumeSize", "" + profile.disk());
+            sizes.put(DATA_DEVICE, "" + profile.disk());
         }
-        devices.addAll(ofImage);
+        ofImage.forEach(it -> sizes.putIfAbsent(it.device(), it.size()));
         int number = 1;
-        for (var device : devices) {
+        for (var volume : sizes.entrySet()) {
             var prefix = "BlockDeviceMapping.%d.".formatted(number++);
-            call.put(prefix + "DeviceName", device);
+            call.put(prefix + "DeviceName", volume.getKey());
             call.put(prefix + "Ebs.DeleteOnTermination", "true");
+            if (!volume.getValue().isEmpty()) {
+                call.put(prefix + "Ebs.VolumeSize", volume.getValue());
+            }
         }
     }
 

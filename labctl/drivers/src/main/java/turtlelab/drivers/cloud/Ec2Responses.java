@@ -37,14 +37,14 @@ final class Ec2Responses {
         }
     }
 
-    /** The device names of the EBS volumes that an image does not delete with its instances. */
-    static List<String> persistentDevices(String xml) {
+    /** The EBS volumes that an image does not delete with its instances. */
+    static List<EbsVolume> persistentVolumes(String xml) {
         try {
             return elements(parse(xml).getElementsByTagName("blockDeviceMapping")).stream()
                     .flatMap(mappings -> children(mappings).stream())
                     .filter(it -> child(it, "ebs").isPresent())
                     .filter(it -> !text(it, "ebs", "deleteOnTermination").equals("true"))
-                    .map(it -> text(it, "deviceName"))
+                    .map(it -> new EbsVolume(text(it, "deviceName"), text(it, "ebs", "volumeSize")))
                     .toList();
         } catch (SAXException | IOException e) {
             throw unparsable(e);

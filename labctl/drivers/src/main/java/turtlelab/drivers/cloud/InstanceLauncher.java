@@ -35,11 +35,11 @@ record InstanceLauncher(InstanceFleet fleet, NodeSpec node, Consumer<String> pro
 
     private boolean send(LaunchRequest request, boolean isFirst) {
         var requests = fleet.requests();
-        var devices = persistentDevices();
+        var volumes = persistentVolumes();
         progress.accept("%s: launching an instance".formatted(node.name()));
         requests.save(request);
         try {
-            var id = fleet.ec2().run(requests.tag(), node, request.token(), devices);
+            var id = fleet.ec2().run(requests.tag(), node, request.token(), volumes);
             requests.save(request.withInstanceId(id));
             return true;
         } catch (Ec2Exception e) {
@@ -56,9 +56,9 @@ record InstanceLauncher(InstanceFleet fleet, NodeSpec node, Consumer<String> pro
     }
 
     /** Credentials that may launch instances need not be allowed to describe images. */
-    private List<String> persistentDevices() {
+    private List<EbsVolume> persistentVolumes() {
         try {
-            return fleet.ec2().persistentDevices();
+            return fleet.ec2().persistentVolumes();
         } catch (Ec2Exception e) {
             if (!e.isRejection()) {
                 throw e;

@@ -107,7 +107,7 @@ final class FakeEc2 implements AutoCloseable {
             return error(400, "InvalidAMIID.NotFound", refusal);
         }
         var volume =
-                "<item><deviceName>%s</deviceName><ebs><snapshotId>snap-1</snapshotId>"
+                "<item><deviceName>%s</deviceName><ebs><volumeSize>8</volumeSize>"
                         + "<deleteOnTermination>%s</deleteOnTermination></ebs></item>";
         var volumes =
                 imageVolumes.entrySet().stream()
@@ -144,13 +144,13 @@ final class FakeEc2 implements AutoCloseable {
                 .toList();
     }
 
-    /** Each device appears once, and one that the image lacks needs a size. */
+    /** Each device appears once, with a size: moto requires one even for the image's devices. */
     private boolean hasValidMappings(Map<String, String> form) {
         var seen = new HashSet<String>();
         for (var mapping : mappings(form)) {
             var device = form.get(mapping + "DeviceName");
             boolean hasSize = form.containsKey(mapping + "Ebs.VolumeSize");
-            if (!seen.add(device) || !(hasSize || imageVolumes.containsKey(device))) {
+            if (!seen.add(device) || !hasSize) {
                 return false;
             }
         }
