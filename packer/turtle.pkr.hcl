@@ -145,6 +145,7 @@ source "virtualbox-iso" "iso" {
   cpus                 = 2
   disk_size            = 10240
   hard_drive_interface = "sata"
+  rtc_time_base        = "UTC"
   ssh_username         = "vagrant"
   ssh_password         = "vagrant"
   ssh_timeout          = "60m"
@@ -154,7 +155,7 @@ source "virtualbox-iso" "iso" {
   shutdown_command     = "sudo systemctl poweroff"
 }
 
-// Apple silicon. Packer 1.6 lacks these options, so the source is separate from the one above.
+// Apple silicon.
 source "virtualbox-iso" "arm64" {
   iso_url              = var.iso_url
   iso_checksum         = var.iso_checksum
@@ -171,6 +172,7 @@ source "virtualbox-iso" "arm64" {
   gfx_vram_size        = 32
   hard_drive_interface = "virtio"
   iso_interface        = "virtio"
+  rtc_time_base        = "UTC"
   ssh_username         = "vagrant"
   ssh_password         = "vagrant"
   ssh_timeout          = "60m"

@@ -38,9 +38,9 @@ class ImageTemplateTest {
     @ParameterizedTest
     @CsvSource({
         "9-x86_64, <up><wait><tab>, <enter>",
-        "9-aarch64, <up>e, x<leftCtrlOff>",
-        "10-x86_64, <up>e, x<leftCtrlOff>",
-        "10-aarch64, <up>e, x<leftCtrlOff>"
+        "9-aarch64, <up>e<wait><down><down><end><wait>, x<leftCtrlOff>",
+        "10-x86_64, <up>e<wait><down><down><end><wait>, x<leftCtrlOff>",
+        "10-aarch64, <up>e<wait><down><down><end><wait>, x<leftCtrlOff>"
     })
     void eachIsoGetsTheKeysOfItsBootLoader(String release, String edit, String boot)
             throws IOException {
@@ -49,5 +49,16 @@ class ImageTemplateTest {
                 .startsWith(edit)
                 .contains(" inst.ks=")
                 .endsWith(boot);
+    }
+
+    /** A boot ISO has no packages, and the kickstart is the same for every release. */
+    @ParameterizedTest
+    @CsvSource({"9, x86_64", "9, aarch64", "10, x86_64", "10, aarch64"})
+    void eachIsoInstallsFromTheRepositoryOfItsRelease(int stream, String arch) throws IOException {
+        var file = "releases/centos-stream-%d-%s.pkrvars.hcl".formatted(stream, arch);
+        assertThat(all(" inst.repo=(\\S+) ", file))
+                .singleElement()
+                .asString()
+                .endsWith("/%d-stream/BaseOS/%s/os/".formatted(stream, arch));
     }
 }
