@@ -1,14 +1,14 @@
 // Since 1.10 Packer brings no builder with it, and wants that of every source even with -only.
 // `packer init packer` installs these.
-// Debian's 1.6.6 has them built in and rejects this block: leave this file out there.
+// To use the plugins that an older Packer bundles, leave this file out. 1.6 rejects this block.
 packer {
   required_plugins {
     qemu = {
       source  = "github.com/hashicorp/qemu"
       version = ">= 1.1.0"
     }
-    // Before 1.1.0, guests of VirtualBox 7 cannot reach the kickstart. Releases from mid-2026 on
-    // rename "IDE Controller" to "IDE": change the arm64 source together with this version.
+    // Releases from mid-2026 on rename "IDE Controller" to "IDE": change the arm64 source together
+    // with this version.
     virtualbox = {
       source  = "github.com/hashicorp/virtualbox"
       version = "= 1.1.3"

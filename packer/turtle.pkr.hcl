@@ -81,6 +81,8 @@ locals {
   qemu = concat([["-cpu", var.cpu]], local.bios, local.arm ? local.virt : [])
   // Tells cloud-init where its user-data is; the {{ }} are Packer's, at boot.
   seed = "type=1,serial=ds=nocloud-net;s=http://{{ .HTTPIP }}:{{ .HTTPPort }}/"
+  // Lets the installer fetch the kickstart from the host. Plugins before 1.1.0 do not set it.
+  reach_host = ["modifyvm", "{{ .Name }}", "--nat-localhostreachable1", "on"]
 }
 
 // A cloud image, which learns from http/user-data who may log in.
@@ -153,6 +155,7 @@ source "virtualbox-iso" "iso" {
   output_directory     = "${local.work}-virtualbox"
   vm_name              = "turtle"
   shutdown_command     = "sudo systemctl poweroff"
+  vboxmanage           = [local.reach_host]
 }
 
 // Apple silicon.
@@ -186,6 +189,7 @@ source "virtualbox-iso" "arm64" {
     ["modifyvm", "{{ .Name }}", "--chipset", "armv8virtual", "--graphicscontroller", "qemuramfb"],
     ["modifyvm", "{{ .Name }}", "--usb-xhci", "on", "--keyboard", "usb", "--mouse", "usb"],
     ["modifyvm", "{{ .Name }}", "--audio-enabled", "off"],
+    local.reach_host,
   ]
 }
 
