@@ -1,0 +1,69 @@
+# docs/internals/testing.md describes the jobs. Each installs tools and calls a script in .ci.
+name: verify
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: verify-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  linux:
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      # A step's own timeout is a failure, after which the logs are still uploaded.
+      - run: .ci/verify
+        timeout-minutes: 50
+      - if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: reports-${{ matrix.runner }}
+          path: |
+            **/target/*-reports
+            features/target/site/serenity
+          retention-days: 14
+
+  macos:
+    runs-on: macos-15
+    timeout-minutes: 40
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - name: Download a JDK as the launchers do
+        run: |
+          TURTLE_JDK_DOWNLOAD=yes labctl/launcher/download-jdk "$RUNNER_TEMP/jdk"
+          homes=("$RUNNER_TEMP"/jdk/*/Contents/Home)
+          echo "JAVA_HOME=${homes[0]}" >>"$GITHUB_ENV"
+      - name: Add the nodes' loopback addresses
+        run: for host in 2 3 4; do sudo ifconfig lo0 alias "127.0.0.$host"; done
+      - run: /bin/bash .ci/local-lab
+        timeout-minutes: 30
+      - if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: logs-macos
+          path: |
+            target/local-lab/logs
+            packaging/target/bundle/*.log
+          retention-days: 14
