@@ -11,9 +11,9 @@ module TurtleLab
     FIXES = {
       /VERR_VMX_IN_VMX_ROOT_MODE/ => "KVM holds the CPU: run `sudo modprobe -r kvm_intel`.",
       /VERR_SVM_IN_USE/ => "KVM holds the CPU: run `sudo modprobe -r kvm_amd`.",
-      /VERR_VM_DRIVER_NOT_INSTALLED|kernel module is not loaded|vboxdrv/ =>
-        "VirtualBox's kernel driver is not loaded: run `sudo modprobe vboxdrv`. With Secure " \
-        "Boot, the module must be signed.",
+      /VERR_VM_DRIVER_NOT_INSTALLED|vboxdrv|terminated unexpectedly during startup/ =>
+        "VirtualBox's kernel driver may be missing. On Linux run `sudo modprobe vboxdrv`; with " \
+        "Secure Boot the module must be signed. Elsewhere, install VirtualBox again.",
       /VERR_(VMX|SVM)_(NO_|\w*DISABLED)|(domain|virt) ?type.*kvm|kvm.*No such/i =>
         "There is no hardware virtualization: enable it in the firmware. Without it, libvirt " \
         "works slowly after `export LAB_ACCELERATION=none`.",
