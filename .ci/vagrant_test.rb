@@ -121,6 +121,13 @@ class VagrantfileTest < Minitest::Test
     assert_match(/vpn/, overlaps(:libvirt, "vpn" => "10.8.0.5/8").join)
   end
 
+  def test_a_netmask_may_be_truncated_as_on_macos
+    truncated = Addrinfo.new(Addrinfo.ip("255.255.0.0").to_sockaddr[0, 6])
+    preflight = TurtleLab::NetworkPreflight
+    assert_equal([16, 32], [truncated, nil].map { |mask| preflight.prefix_length(mask) })
+    assert_equal(8, preflight.host_interfaces.find { |it| it.network.loopback? }.network.prefix)
+  end
+
   def test_the_network_of_the_first_adapter_is_refused
     ENV["LAB_NET"] = "10.0.2"
     assert_raises(TurtleLab::LabError) { overlaps(:virtualbox, {}) }

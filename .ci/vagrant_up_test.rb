@@ -72,6 +72,14 @@ class VagrantUpTest < Minitest::Test
     assert_match(%r{^almalinux/10 }, vagrant("box", "list"))
   end
 
+  def test_a_catalog_without_a_usable_box_is_refused
+    write("lab/lab.yaml", "box: { url: https://#{ALMALINUX} }")
+    write("sites/#{ALMALINUX}", '{"error": "moved"}')
+    assert_refused(/neither a box nor a catalog/, up)
+    write("sites/#{ALMALINUX}", catalog("almalinux/10", "https://boxes.example/a.box" => "arm64"))
+    assert_refused(/no box for virtualbox on amd64.*Packer/m, up)
+  end
+
   def test_a_missing_box_is_reported_with_its_url
     assert_refused(%r{https://#{CENTOS}.*404.*LAB_BOX=almalinux/10}m, up)
   end

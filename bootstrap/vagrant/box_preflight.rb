@@ -23,9 +23,7 @@ module TurtleLab
     def run
       @config.box_extra_download_options.unshift(*DOWNLOAD_LIMITS)
       text = catalog_text or return
-      check_catalog(JSON.parse(text))
-    rescue JSON::ParserError, KeyError, TypeError, NoMethodError
-      refuse("#{@box.source} is neither a box nor a catalog of boxes.")
+      check_catalog(parse(text))
     rescue Vagrant::Errors::DownloaderError => e
       cause = e.extra_data[:message].to_s.strip
       return if cause.match?(NEEDS_CREDENTIALS)
@@ -69,8 +67,17 @@ module TurtleLab
                     box_extra_download_options: PROBE_LIMIT + @config.box_extra_download_options)
     end
 
+    def parse(text)
+      catalog = JSON.parse(text)
+      return catalog if catalog.is_a?(Hash) && catalog["name"] && catalog["versions"].is_a?(Array)
+
+      raise JSON::ParserError
+    rescue JSON::ParserError
+      refuse("#{@box.source} is neither a box nor a catalog of boxes.")
+    end
+
     def check_catalog(catalog)
-      name = catalog.fetch("name")
+      name = catalog["name"]
       raise LabError, "lab.yaml: remove sha256, since a catalog has its own." if @box.sha256
       unless name == @box.name || @box.derived_name
         raise LabError, "The catalog #{@box.source} has the box #{name}, not #{@box.name}. " \
@@ -82,18 +89,30 @@ module TurtleLab
         refuse("#{@box.source} has no box for #{@machine.provider_name} on #{@architecture}.")
       end
       # Vagrant insists on the catalog's name, and ignores architectures before 2.4.
-      use_copy(versions) if name != @box.name || !(@box.image? || Vagrant.version?(">= 2.4"))
+      ambiguous = !Vagrant.version?(">= 2.4") && entries(catalog).any? { |it| foreign?(it) }
+      use_copy(versions) if name != @box.name || ambiguous
     end
 
     def usable_versions(catalog)
       formats = Array(@machine.provider_options[:box_format] || @machine.provider_name).map(&:to_s)
-      catalog.fetch("versions").filter_map do |version|
-        providers = Array(version["providers"]).select do |entry|
-          formats.include?(entry["name"]) &&
-            [nil, "unknown", @architecture].include?(entry["architecture"])
+      catalog["versions"].grep(Hash).filter_map do |version|
+        providers = providers_of(version).select do |entry|
+          formats.include?(entry["name"]) && !foreign?(entry)
         end
         version.merge("providers" => providers) unless providers.empty?
       end
+    end
+
+    def providers_of(version)
+      Array(version["providers"]).grep(Hash)
+    end
+
+    def entries(catalog)
+      catalog["versions"].grep(Hash).flat_map { |version| providers_of(version) }
+    end
+
+    def foreign?(entry)
+      ![nil, "unknown", @architecture].include?(entry["architecture"])
     end
 
     def use_copy(versions)

@@ -16,9 +16,17 @@ module TurtleLab
         next unless interface.addr&.ipv4?
 
         address = interface.addr.ip_address
-        mask = interface.netmask&.ipv4? ? interface.netmask.ip_address : 24
-        Interface.new(interface.name, address, IPAddr.new(address).mask(mask))
+        network = IPAddr.new(address).mask(prefix_length(interface.netmask))
+        Interface.new(interface.name, address, network)
       end
+    end
+
+    # From the bytes: macOS omits a mask's trailing zeros, so it is no valid address. Windows may
+    # report none.
+    def self.prefix_length(netmask)
+      mask = netmask&.to_sockaddr&.byteslice(4, 4) || ""
+      bits = mask.unpack1("B*").count("1")
+      bits.zero? ? 32 : bits
     end
 
     def initialize(lab, provider, interfaces = self.class.host_interfaces)

@@ -14,7 +14,7 @@ module TurtleLab
       /VERR_VM_DRIVER_NOT_INSTALLED|vboxdrv|terminated unexpectedly during startup/ =>
         "VirtualBox's kernel driver may be missing. On Linux run `sudo modprobe vboxdrv`; with " \
         "Secure Boot the module must be signed. Elsewhere, install VirtualBox again.",
-      /VERR_(VMX|SVM)_(NO_|\w*DISABLED)|(domain|virt) ?type.*kvm|kvm.*No such/i =>
+      /VERR_(VMX|SVM)_(NO_|\w*DISABLED)|type\W+kvm|kvm.*No such/i =>
         "There is no hardware virtualization: enable it in the firmware. Without it, libvirt " \
         "works slowly after `export LAB_ACCELERATION=none`.",
       /Network is already in use|conflicts with/ =>
