@@ -3,7 +3,7 @@ package turtlelab.features.tasks;
 import java.util.List;
 import net.serenitybdd.screenplay.Performable;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.CommandFailedException;
+import turtlelab.drivers.machine.UnitStartException;
 import turtlelab.features.lab.MembershipEditor;
 import turtlelab.features.lab.ScenarioLab;
 
@@ -73,7 +73,7 @@ public final class ChangeMembers {
     private static void launch(ScenarioLab lab, NodeSpec turtle) {
         try {
             lab.live().launch(turtle);
-        } catch (CommandFailedException _) {
+        } catch (UnitStartException _) {
             // Under systemd, the launch itself reports that the daemon exited.
         }
     }

@@ -86,7 +86,7 @@ public record SystemdUnit(Path state) {
                 diagnosis.explain(node.name() + " did not start")
                         + System.lineSeparator()
                         + details.indent(2);
-        return new LabException(LabException.Kind.UNAVAILABLE, message.strip());
+        return new UnitStartException(message.strip());
     }
 
     private static void append(Path file, ShellOutput output) {

@@ -3,8 +3,8 @@ package turtlelab.labctl.incident.scenario;
 import java.util.List;
 import java.util.Optional;
 import turtlelab.common.text.AtomicFile;
-import turtlelab.drivers.exec.CommandFailedException;
 import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.machine.UnitStartException;
 import turtlelab.labctl.fault.KillFault;
 import turtlelab.labctl.fault.PauseFault;
 import turtlelab.labctl.incident.canary.SharedFile;
@@ -32,7 +32,7 @@ final class StaleDiskScenario implements IncidentScenario {
         shell.expect(ShellCommand.of("mv", older.toString(), files.toString()));
         try {
             lab.launch(node);
-        } catch (CommandFailedException e) { // systemd may already report the exit
+        } catch (UnitStartException e) { // systemd may already report the exit
             if (!hasSymptoms(context)) {
                 throw e;
             }
