@@ -7,7 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import turtlelab.common.base.InParallel;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.etcdctl.client.V2MemberInfo;
@@ -44,6 +46,7 @@ public final class ScenarioLab {
     private Optional<Shape> shape;
     private FaultTimeline timeline = new FaultTimeline();
     private Optional<KeyBackup> backup = Optional.empty();
+    private Set<String> firstMemberIds = Set.of();
     private long startRevision;
 
     /**
@@ -145,6 +148,17 @@ public final class ScenarioLab {
         return shape.equals(Optional.of(wanted));
     }
 
+    /**
+     * Whether the members are still those of the first scenario: healing a fault may replace one.
+     */
+    boolean hasFirstMembers() {
+        return firstMemberIds.equals(memberIds());
+    }
+
+    private Set<String> memberIds() {
+        return members().stream().map(V2MemberInfo::id).collect(Collectors.toSet());
+    }
+
     void markAsGrown() {
         shape = Optional.of(new Shape(turtles().size(), true));
     }
@@ -205,6 +219,9 @@ public final class ScenarioLab {
         timeline = new FaultTimeline();
         timeline.add("the lab is healthy");
         planned.clear();
+        if (firstMemberIds.isEmpty()) {
+            firstMemberIds = memberIds();
+        }
         startRevision = operator().revision();
         if (!site.isDisposable()) {
             backup = Optional.of(new KeyBackup(operator(), startRevision));

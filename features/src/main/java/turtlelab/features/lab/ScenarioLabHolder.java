@@ -58,7 +58,7 @@ public final class ScenarioLabHolder {
             if (reusable.isPresent()) {
                 reusable.get().reset();
             }
-            return reusable.isPresent();
+            return reusable.filter(ScenarioLab::hasFirstMembers).isPresent();
         } catch (LabException _) { // a lab that cannot be healed is replaced
             return false;
         }
