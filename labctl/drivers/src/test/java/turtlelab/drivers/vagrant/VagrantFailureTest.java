@@ -26,6 +26,7 @@ import turtlelab.drivers.exec.CommandFailedException;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.machine.UnitStartException;
 
 /** Tests of machine failures and their error messages, with a fake vagrant and ssh. */
 class VagrantFailureTest {
@@ -141,7 +142,7 @@ class VagrantFailureTest {
     void aFullDiskIsReportedWithTheMachinesOutput() throws IOException {
         sshExitsWith(2, "/bin/sh: cannot create /etc/turtled/lab.env: No space left on device\n");
         assertThatThrownBy(() -> open().launch(TWO, DAEMON))
-                .isInstanceOf(LabException.class)
+                .isInstanceOf(UnitStartException.class)
                 .hasMessageStartingWith("turtle2 did not start")
                 .hasMessageContaining("No space left on device")
                 .hasMessageNotContaining("systemctl start");
