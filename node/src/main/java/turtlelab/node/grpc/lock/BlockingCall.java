@@ -91,6 +91,11 @@ final class BlockingCall<Q, A> implements StreamServer<Q, A> {
             sink.end();
         }
 
+        /** Ends the call without a response. */
+        void end() {
+            sink.end();
+        }
+
         void fail(EtcdError error) {
             sink.fail(error);
         }

@@ -57,14 +57,20 @@ public final class ElectionCalls {
     /** Streams the current leader and every later change. */
     public StreamServer<LeaderRequest, LeaderResponse> observe() {
         return new BlockingCall<>(
-                "observe",
-                guard,
-                ElectionCalls::readPermission,
-                (request, client) ->
-                        queues.observe(
-                                bytes(request.getName()),
-                                (leader, revision) -> client.send(leaderResponse(leader, revision)),
-                                client.waiter()));
+                "observe", guard, ElectionCalls::readPermission, this::sendLeaders);
+    }
+
+    /** The first leader is read linearizably. Without a quorum, etcd also ends the stream empty. */
+    private void sendLeaders(LeaderRequest request, BlockingCall.Client<LeaderResponse> client)
+            throws InterruptedException {
+        if (!guard.replica().readIndex().join().confirmed()) {
+            client.end();
+            return;
+        }
+        queues.observe(
+                bytes(request.getName()),
+                (leader, revision) -> client.send(leaderResponse(leader, revision)),
+                client.waiter());
     }
 
     private void campaign(CampaignRequest request, Client<CampaignResponse> client)
