@@ -24,6 +24,7 @@ public final class LabFolder {
     public static final String NAME = ".lab";
 
     private static final String SEAT_PREFIX = NAME + "-";
+    private static final String SHORT_LIVED = "short-lived";
     private static final JsonMapper JSON = new JsonMapper();
 
     private final Path path;
@@ -135,6 +136,15 @@ public final class LabFolder {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Marks the lab as made for one test or exercise, until it is destroyed. */
+    public void markShortLived() {
+        save(SHORT_LIVED, "true");
+    }
+
+    boolean isShortLived() {
+        return saved(SHORT_LIVED).isPresent();
     }
 
     /** Deletes the lab's state; its nodes must have been removed. */

@@ -287,8 +287,8 @@ public final class LiveLab {
             LabRelocation.updatePaths(driver.location(node).conf(), folder.path());
             launches.put(node, LogOffset.atEndOf(driver.location(node).log()));
         }
-        driver.launch(
-                node, driver.hasInstalledDaemon() ? ProgramLocator.installed(lab) : daemon(node));
+        var daemon = driver.hasInstalledDaemon() ? ProgramLocator.installed(lab) : daemon(node);
+        driver.launch(node, JitSetting.apply(daemon, folder, System.getenv()));
     }
 
     private ShellCommand daemon(NodeSpec node) {

@@ -121,6 +121,7 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
         lab.folder().record(lab.lab());
         lab.folder().save(LessonChecker.OWNER_KEY, runner.lesson().name());
         if (!(lab.driver() instanceof MachineDriver)) {
+            lab.folder().markShortLived();
             lab.create(nodes, host::showProgress);
             lab.faultDaemon()
                     .setRelayMode(RelayMode.valueOf(lessonSetup.relay().toUpperCase(Locale.ROOT)));

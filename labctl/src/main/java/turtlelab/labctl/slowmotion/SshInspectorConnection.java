@@ -36,7 +36,7 @@ final class SshInspectorConnection implements InspectorConnection {
     SshInspectorConnection(SshShell machine, Path data) throws IOException {
         var command = ShellCommand.of("/bin/sh", "-c", FORWARD, data.toString());
         try {
-            ssh = machine.open(command.with(Map.of("TURTLED_BRIEF", "yes", "TURTLED_HEAP", "32m")));
+            ssh = machine.open(command.with(Map.of("TURTLED_JIT", "c1", "TURTLED_HEAP", "32m")));
         } catch (MachineLostException e) {
             throw new IOException(e);
         }

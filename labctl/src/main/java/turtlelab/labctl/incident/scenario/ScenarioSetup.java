@@ -8,6 +8,7 @@ import java.util.random.RandomGenerator;
 import turtlelab.common.base.Deadline;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.incident.canary.OrderLog;
 import turtlelab.labctl.incident.canary.ShopStore;
 import turtlelab.labctl.lab.Lab;
@@ -58,7 +59,16 @@ public final class ScenarioSetup {
 
     /** Creates the lab without progress output, which would reveal the cause. */
     LiveLab create(LiveLab lab) throws InterruptedException {
-        new UpAction(lab, ProgressReporter.silent(), TIMEOUT).run(RelayMode.PEERS);
+        if (!(lab.driver() instanceof MachineDriver)) {
+            lab.folder().markShortLived();
+        }
+        try {
+            new UpAction(lab, ProgressReporter.silent(), TIMEOUT).run(RelayMode.PEERS);
+        } finally {
+            if (!lab.folder().isRecorded()) {
+                lab.folder().clear(); // or the mark would apply to the user's next lab
+            }
+        }
         return lab;
     }
 

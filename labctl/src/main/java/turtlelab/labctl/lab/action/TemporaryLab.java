@@ -62,9 +62,11 @@ public final class TemporaryLab implements AutoCloseable {
                                 net.nodes(engine.id(), count)));
     }
 
-    /** Allocates a lab that differs from this one only in its addresses, without starting it. */
+    /** Allocates a short-lived lab that differs from this one only in its addresses. */
     public static TemporaryLab open(Lab template) {
-        return open(net -> template.withNodes(net.adopt(template.nodes())));
+        var lab = open(net -> template.withNodes(net.adopt(template.nodes())));
+        lab.live.folder().markShortLived();
+        return lab;
     }
 
     private static TemporaryLab open(Function<ReservedSubnet, Lab> plan) {
