@@ -24,8 +24,8 @@ import turtlelab.labctl.lab.preflight.PortCheck;
 import turtlelab.labctl.lab.preflight.ResourceCheck;
 
 /**
- * A demo of the blog post about automatic clustering, in one terminal. Its hosts are local child
- * processes on the post's ports, and exit with it.
+ * A demo of automatic clustering, in one terminal. Its hosts are local child processes, and exit
+ * with it.
  */
 public final class AutoClusterDemo implements AutoCloseable {
     private static final int FIRST_PORT = 2379;

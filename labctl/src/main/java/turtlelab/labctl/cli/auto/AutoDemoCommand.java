@@ -19,7 +19,7 @@ import turtlelab.labctl.lab.Engine;
 /** {@code labctl auto demo}. */
 @Command(
         name = "demo",
-        header = "Run the blog post's four-terminal example in one terminal.",
+        header = "Run an automatic cluster of four hosts in one terminal.",
         description = {
             "Starts local hosts on the post's ports (2379 and up), waits for the cluster, grows and"
                     + " shrinks it, shows the decision history, and stops every process it started."

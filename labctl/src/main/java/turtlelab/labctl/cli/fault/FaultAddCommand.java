@@ -68,7 +68,7 @@ final class FaultAddCommand implements Callable<Integer> {
     @Option(
             names = "--every",
             paramLabel = "DURATION",
-            description = "The interval of flap, reset and clock-jump (default: 2s).")
+            description = "The interval of flap, reset and clock-strobe (default: 2s).")
     private @Nullable String every;
 
     @Option(names = "--clients", description = "Also affect the clients of the first group.")
