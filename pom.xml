@@ -6,12 +6,11 @@
 
   <groupId>org.turtlelab</groupId>
   <artifactId>turtlelab</artifactId>
-  <version>0.1.0</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>Turtle Lab</name>
   <description>Every version and every plugin once; modules only add dependencies.</description>
 
-  <!-- Tests of drivers and etcdctl mostly wait, so those that keep a core busy come before them. -->
   <modules>
     <module>common/api</module>
     <module>common</module>
@@ -29,13 +28,35 @@
     <!-- Tests are short-lived and have few CPUs: C2 and a parallel GC would cost a quarter of their
          time. Use -Dtest.java= for long simulations. -->
     <test.java>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=128m</test.java>
+    <test.access>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.access>
     <!-- A test that hangs is interrupted and fails, after all threads have been printed. -->
     <test.limit>15m</test.limit>
     <test.deadline>-Djunit.jupiter.execution.timeout.default=${test.limit} -Djunit.jupiter.execution.timeout.threaddump.enabled=true</test.deadline>
-    <!-- A fork takes seconds to start. More forks help where tests wait for real nodes. -->
+    <!-- Forks for unit tests (*Test) and integration tests (*IT). A fork takes seconds to start, so
+         only large modules have more. ClusterSlot limits the clusters of all forks. -->
     <test.processes>1</test.processes>
-    <!-- Cluster tests run first, so that other tests overlap with their waiting. -->
-    <test.order>alphabetical</test.order>
+    <it.processes>1</it.processes>
+    <!-- Long tests have one of these tags (LongTags, and two of Gherkin), and are excluded. -->
+    <test.long.downloads>etcd-3.5,kubernetes,manual</test.long.downloads>
+    <test.long.scenarios>thorough,in-a-browser</test.long.scenarios>
+    <test.long>extended,load,mutation,etcd,${test.long.downloads},${test.long.scenarios}</test.long>
+    <!-- Tests run sequentially, except for mostly idle methods marked as concurrent. -->
+    <test.junit>
+      junit.jupiter.execution.parallel.enabled = true
+      junit.jupiter.execution.parallel.mode.default = same_thread
+      junit.jupiter.execution.parallel.config.strategy = fixed
+      junit.jupiter.execution.parallel.config.fixed.parallelism = 4
+      junit.jupiter.extensions.autodetection.enabled = true
+      junit.jupiter.tempdir.factory.default = turtlelab.common.fixture.FailureLogs$Folders
+    </test.junit>
+    <!-- Output goes to target/*-reports; a failure shows its end (FailureLogs). -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <maven.test.skip>false</maven.test.skip>
+    <skipTests>${maven.test.skip}</skipTests>
+    <skipUnitTests>${skipTests}</skipUnitTests>
+    <!-- A test that is selected by name exists in one module only, and -am builds others. -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+    <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-20T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
@@ -366,23 +387,14 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
-          <!-- Each process has ports of its own. -->
           <configuration>
+            <skipTests>${skipUnitTests}</skipTests>
             <forkCount>${test.processes}</forkCount>
-            <runOrder>${test.order}</runOrder>
-            <argLine>${test.java} ${test.deadline} -Dtest.process=${surefire.forkNumber}</argLine>
-            <environmentVariables>
-              <TURTLE_AOT>wait</TURTLE_AOT>
-              <TURTLE_BUILD>never</TURTLE_BUILD>
-            </environmentVariables>
-            <!-- Tests run sequentially, except for mostly idle methods marked as concurrent. -->
+            <runOrder>alphabetical</runOrder>
+            <excludedGroups>${test.long}</excludedGroups>
+            <argLine>${test.java} ${test.access} ${test.deadline} -Dtest.process=${surefire.forkNumber}</argLine>
             <properties>
-              <configurationParameters>
-                junit.jupiter.execution.parallel.enabled = true
-                junit.jupiter.execution.parallel.mode.default = same_thread
-                junit.jupiter.execution.parallel.config.strategy = fixed
-                junit.jupiter.execution.parallel.config.fixed.parallelism = 4
-              </configurationParameters>
+              <configurationParameters>${test.junit}</configurationParameters>
             </properties>
           </configuration>
         </plugin>
@@ -390,6 +402,29 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.5.4</version>
+          <configuration>
+            <forkCount>${it.processes}</forkCount>
+            <runOrder>alphabetical</runOrder>
+            <excludedGroups>${test.long}</excludedGroups>
+            <argLine>${test.java} ${test.access} ${test.deadline} -Dtest.process=${surefire.forkNumber}</argLine>
+            <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+            <environmentVariables>
+              <TURTLE_AOT>wait</TURTLE_AOT>
+              <TURTLE_BUILD>never</TURTLE_BUILD>
+            </environmentVariables>
+            <properties>
+              <configurationParameters>${test.junit}</configurationParameters>
+            </properties>
+          </configuration>
+          <executions>
+            <execution>
+              <id>integration-tests</id>
+              <goals>
+                <goal>integration-test</goal>
+                <goal>verify</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -457,7 +492,7 @@
                   <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
                   <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                     <manifestEntries>
-                      <Implementation-Version>${project.version}</Implementation-Version>
+                      <Implementation-Version>${project.version}+${build.commit}</Implementation-Version>
                       <Multi-Release>true</Multi-Release>
                     </manifestEntries>
                   </transformer>
@@ -522,6 +557,29 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-antrun-plugin</artifactId>
           <version>3.1.0</version>
+          <executions>
+            <!-- Sets build.commit: 1a2b3c4d, 1a2b3c4d-dirty, or unknown without Git. -->
+            <execution>
+              <id>commit</id>
+              <phase>initialize</phase>
+              <goals>
+                <goal>run</goal>
+              </goals>
+              <configuration>
+                <exportAntProperties>true</exportAntProperties>
+                <target>
+                  <exec executable="git" dir="${maven.multiModuleProjectDirectory}"
+                        failifexecutionfails="false" resultproperty="git.status"
+                        outputproperty="git.output" errorproperty="git.errors">
+                    <arg line="--git-dir=.git describe --always --dirty --abbrev=8 --exclude=*"/>
+                  </exec>
+                  <condition property="build.commit" value="${git.output}" else="unknown">
+                    <equals arg1="${git.status}" arg2="0"/>
+                  </condition>
+                </target>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>io.github.ascopes</groupId>
@@ -739,9 +797,22 @@
       </build>
     </profile>
 
-    <!-- A test that is run by name may be given seeds for a whole night. -->
+    <!-- A test that is selected by name runs even if it is long, and may take a whole night. -->
     <profile>
-      <id>by-name</id>
+      <id>integration-test-by-name</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.limit>7d</test.limit>
+        <test.long>${test.long.scenarios}</test.long>
+        <skipUnitTests>true</skipUnitTests>
+      </properties>
+    </profile>
+    <profile>
+      <id>unit-test-by-name</id>
       <activation>
         <property>
           <name>test</name>
@@ -749,6 +820,32 @@
       </activation>
       <properties>
         <test.limit>7d</test.limit>
+        <test.long>${test.long.scenarios}</test.long>
+        <skipUnitTests>${skipTests}</skipUnitTests>
+      </properties>
+    </profile>
+    <!-- -Dthorough adds the long tests that need no download, and more seeds. -->
+    <profile>
+      <id>thorough</id>
+      <activation>
+        <property>
+          <name>thorough</name>
+        </property>
+      </activation>
+      <properties>
+        <test.long>${test.long.downloads}</test.long>
+      </properties>
+    </profile>
+    <!-- -Dgroups=TAG runs the tests with that tag alone. -->
+    <profile>
+      <id>by-tag</id>
+      <activation>
+        <property>
+          <name>groups</name>
+        </property>
+      </activation>
+      <properties>
+        <test.long/>
       </properties>
     </profile>
     <!-- Packages take half a minute that nobody needs in every build. -->

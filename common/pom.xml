@@ -6,7 +6,7 @@
   <parent>
     <groupId>org.turtlelab</groupId>
     <artifactId>turtlelab</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
   </parent>
 
   <artifactId>common</artifactId>
@@ -14,8 +14,6 @@
 
   <properties>
     <test.processes>2</test.processes>
-    <!-- "-pl node -am -Dtest=X" also builds this module, which has no test X. -->
-    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
   </properties>
 
   <dependencies>
@@ -67,6 +65,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
@@ -80,7 +83,7 @@
 
   <build>
     <plugins>
-      <!-- Architecture rules and a manual clock, for the tests of all modules. -->
+      <!-- Architecture rules and fixtures, for the tests of all modules. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
@@ -96,6 +99,10 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

@@ -6,27 +6,17 @@
   <parent>
     <groupId>org.turtlelab</groupId>
     <artifactId>turtlelab</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
   </parent>
 
   <artifactId>features</artifactId>
   <name>Turtle Lab: the step library, labctl test, and the acceptance tests</name>
 
   <properties>
-    <!-- -Dlab.engine=etcd runs the scenarios on the real etcd alone, -Dthorough (as in CI) or
-         -Doracle.skip=false on both; -Dlab.driver=netns in network namespaces (as root), docker in
-         containers, vagrant in the machines that are up; -Dlab.timeoutFactor=6 waits so many times
-         longer where all is slower, -Dlab.parallelism=1 runs one feature at a time;
-         -Dlab.tls=true secures the labs. -->
+    <!-- docs/internals/testing.md explains the lab.* properties. -->
     <lab.engine>turtled</lab.engine>
     <lab.driver>local</lab.driver>
-    <!-- On two cores a third process slows all clusters, since idle ones also use CPU. -->
-    <lab.processes>2</lab.processes>
     <lab.tls>false</lab.tls>
-    <skipITs>false</skipITs>
-    <oracle.skip>true</oracle.skip>
-    <!-- Its scenarios would take ten seconds to say that they are skipped. -->
-    <left.out>OracleIT</left.out>
     <serenity.report>${project.build.directory}/site/serenity</serenity.report>
   </properties>
 
@@ -143,6 +133,10 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
         <configuration>
           <outputFile>${project.build.directory}/turtlelab-test.jar</outputFile>
@@ -162,54 +156,16 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <argLine>${test.java} ${test.deadline}</argLine>
-        </configuration>
-      </plugin>
-      <!-- Scenarios start real clusters, so they run after packaging, several classes at a time.
-           When they also run on etcd, each class gets its own process, since a process uses one
-           engine. .ci/manual tests the manual. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <forkCount>${lab.processes}</forkCount>
-          <reuseForks>${oracle.skip}</reuseForks>
-          <runOrder>alphabetical</runOrder>
-          <argLine>${test.java} ${test.deadline} -Dtest.process=${surefire.forkNumber}</argLine>
-          <excludes>
-            <exclude>**/*$*</exclude>
-            <exclude>**/ManualIT.java</exclude>
-            <exclude>**/${left.out}.java</exclude>
-          </excludes>
-          <environmentVariables>
-            <TURTLED_BRIEF>true</TURTLED_BRIEF>
-            <TURTLE_AOT>wait</TURTLE_AOT>
-          </environmentVariables>
           <systemPropertyVariables>
             <lab.engine>${lab.engine}</lab.engine>
             <lab.driver>${lab.driver}</lab.driver>
             <lab.tls>${lab.tls}</lab.tls>
             <labctl.ownJava>${project.basedir}/../labctl/bin/launch</labctl.ownJava>
-            <oracle.skip>${oracle.skip}</oracle.skip>
             <serenity.outputDirectory>${serenity.report}</serenity.outputDirectory>
           </systemPropertyVariables>
         </configuration>
-        <executions>
-          <execution>
-            <id>scenarios</id>
-            <goals>
-              <goal>integration-test</goal>
-            </goals>
-          </execution>
-          <execution>
-            <id>verdict</id>
-            <goals>
-              <goal>verify</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>net.serenity-bdd.maven.plugins</groupId>
@@ -224,45 +180,30 @@
           </execution>
         </executions>
       </plugin>
+      <!-- This module is the last, so it sums up the whole build. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>summary</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <skip>${skipTests}</skip>
+              <classpathScope>test</classpathScope>
+              <mainClass>turtlelab.features.summary.BuildSummary</mainClass>
+              <arguments>
+                <argument>${maven.multiModuleProjectDirectory}</argument>
+                <argument>${maven.build.timestamp}</argument>
+                <argument>${serenity.report}/index.html</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>oracle</id>
-      <activation>
-        <property>
-          <name>thorough</name>
-        </property>
-      </activation>
-      <properties>
-        <oracle.skip>${skipITs}</oracle.skip>
-        <left.out>None</left.out>
-      </properties>
-    </profile>
-    <profile>
-      <id>oracle-by-name</id>
-      <activation>
-        <property>
-          <name>oracle.skip</name>
-          <value>false</value>
-        </property>
-      </activation>
-      <properties>
-        <left.out>None</left.out>
-      </properties>
-    </profile>
-    <!-- Namespaces, containers and VMs are shared, so their labs run sequentially. -->
-    <profile>
-      <id>elsewhere</id>
-      <activation>
-        <property>
-          <name>lab.driver</name>
-        </property>
-      </activation>
-      <properties>
-        <lab.processes>1</lab.processes>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -6,14 +6,16 @@
   <parent>
     <groupId>org.turtlelab</groupId>
     <artifactId>turtlelab</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
   </parent>
 
   <artifactId>node</artifactId>
   <name>Turtle Lab: turtled, the node</name>
 
   <properties>
-    <test.processes>3</test.processes>
+    <test.processes>2</test.processes>
+    <it.processes>2</it.processes>
+    <surefire.failIfNoSpecifiedTests>true</surefire.failIfNoSpecifiedTests>
   </properties>
 
   <dependencies>
@@ -140,10 +142,18 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
         <configuration>
           <outputFile>${project.build.directory}/turtled.jar</outputFile>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

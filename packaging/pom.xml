@@ -6,7 +6,7 @@
   <parent>
     <groupId>org.turtlelab</groupId>
     <artifactId>turtlelab</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
   </parent>
 
   <!-- Built on demand: ./mvnw -Ppackages -DskipTests -pl packaging -am package -->
@@ -15,8 +15,8 @@
   <name>Turtle Lab: packages and archives of turtled and labctl</name>
 
   <properties>
-    <!-- Increment when repackaging the same version. -->
-    <rpm.release>1</rpm.release>
+    <!-- With the time in the release, a later package upgrades an earlier one of its version. -->
+    <rpm.release>1.${build.time}</rpm.release>
     <rpm.folder>rpm</rpm.folder>
     <rpm.version>${project.version}</rpm.version>
     <!-- The bundled runtime has the build host's architecture. -->
@@ -46,6 +46,19 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
+          <execution>
+            <id>release</id>
+            <phase>initialize</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <exportAntProperties>true</exportAntProperties>
+              <target>
+                <exec executable="${project.basedir}/build-time" outputproperty="build.time" failonerror="true"/>
+              </target>
+            </configuration>
+          </execution>
           <execution>
             <id>assemble</id>
             <phase>prepare-package</phase>
@@ -79,6 +92,8 @@
             </goals>
             <configuration>
               <target>
+                <!-- Earlier RPMs have other names. -->
+                <delete dir="${project.build.directory}/${rpm.folder}"/>
                 <exec executable="${project.basedir}/archive" failonerror="true">
                   <env key="RELEASE_TIME" value="${project.build.outputTimestamp}"/>
                   <arg line="${rpm.version} ${rpm.release} ${rpm.architecture}"/>

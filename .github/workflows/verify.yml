@@ -1,4 +1,4 @@
-# docs/internals/testing.md describes the jobs. Each installs tools and calls a script in .ci.
+# docs/internals/testing.md describes the jobs. Each installs tools and calls Maven or a script in .ci.
 name: verify
 
 on:
@@ -32,7 +32,7 @@ jobs:
           java-version: 25
           cache: maven
       # A step's own timeout is a failure, after which the logs are still uploaded.
-      - run: .ci/verify
+      - run: ./mvnw -B -ntp verify
         timeout-minutes: 50
       - if: failure()
         uses: actions/upload-artifact@v7

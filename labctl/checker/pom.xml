@@ -6,17 +6,12 @@
   <parent>
     <groupId>org.turtlelab</groupId>
     <artifactId>turtlelab</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>checker</artifactId>
   <name>Turtle Lab: the consistency checker</name>
-
-  <properties>
-    <!-- "-pl labctl -am -Dtest=X" also builds this module, which has no test X. -->
-    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-  </properties>
 
   <dependencies>
     <dependency>

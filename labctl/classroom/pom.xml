@@ -6,17 +6,12 @@
   <parent>
     <groupId>org.turtlelab</groupId>
     <artifactId>turtlelab</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>classroom</artifactId>
   <name>Turtle Lab: view, lessons, incidents and room</name>
-
-  <properties>
-    <!-- "-pl labctl -am -Dtest=X" also builds this module, which has no test X. -->
-    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-  </properties>
 
   <dependencies>
     <dependency>

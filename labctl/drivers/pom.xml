@@ -6,17 +6,12 @@
   <parent>
     <groupId>org.turtlelab</groupId>
     <artifactId>turtlelab</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>drivers</artifactId>
   <name>Turtle Lab: drivers</name>
-
-  <properties>
-    <!-- "-pl labctl -am -Dtest=X" also builds this module, which has no test X. -->
-    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-  </properties>
 
   <dependencies>
     <dependency>
@@ -69,5 +64,11 @@
         <targetPath>turtlelab/drivers/machine</targetPath>
       </resource>
     </resources>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+      </plugin>
+    </plugins>
   </build>
 </project>

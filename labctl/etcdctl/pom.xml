@@ -6,17 +6,12 @@
   <parent>
     <groupId>org.turtlelab</groupId>
     <artifactId>turtlelab</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>etcdctl</artifactId>
   <name>Turtle Lab: the etcdctl-compatible client</name>
-
-  <properties>
-    <!-- "-pl labctl -am -Dtest=X" also builds this module, which has no test X. -->
-    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-  </properties>
 
   <dependencies>
     <dependency>
@@ -85,7 +80,7 @@
 
   <build>
     <plugins>
-      <!-- A real etcd fixture for labctl's tests. -->
+      <!-- Runs of both etcdctls, for the tests in features. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
@@ -101,6 +96,10 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

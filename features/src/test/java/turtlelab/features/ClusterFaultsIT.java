@@ -1,7 +1,6 @@
 package turtlelab.features;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,22 +11,23 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.base.Json;
-import turtlelab.common.base.ThoroughMode;
-import turtlelab.drivers.api.HostTools;
+import turtlelab.common.fixture.LongTags;
+import turtlelab.common.fixture.NeedsProgram;
 import turtlelab.features.fixture.CommandLineLab;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.fault.model.FaultKind;
 
 /** Faults on whole clusters, through the command line. */
+@Tag(LongTags.EXTENDED)
 class ClusterFaultsIT {
     private CommandLineLab lab;
 
     @BeforeEach
     void create(@TempDir Path folder) throws IOException {
-        ThoroughMode.only("a cluster for each case");
         lab = new CommandLineLab(folder, "127.0.90");
     }
 
@@ -39,6 +39,7 @@ class ClusterFaultsIT {
     }
 
     @Test
+    @Tag(LongTags.SMOKE)
     void aPowerLossLosesNoAcknowledgedWrite() throws Exception {
         lab.succeed("up");
 
@@ -88,9 +89,8 @@ class ClusterFaultsIT {
     }
 
     @Test
+    @NeedsProgram("etcd")
     void sixEtcdNodesElectALeaderWhileTheSeventhIsIsolated() throws Exception {
-        assumeTrue(
-                HostTools.findMissing(System.getenv(), "etcd").isEmpty(), "etcd is not installed");
         lab.succeed("up --nodes 7 --engine etcd");
         var first = lab.succeed("fault add isolate leader").replaceAll("(?s).*(turtle\\d).*", "$1");
 
@@ -105,6 +105,7 @@ class ClusterFaultsIT {
 
     /** {@code -Dpairs.seed} and {@code -Dpairs.count} choose other pairs. */
     @Test
+    @Tag(LongTags.SMOKE)
     void afterAnyPairOfFaultsIsHealedAllVotersAreHealthy() throws Exception {
         lab.succeed("up");
         healPair("isolate turtle1", "wipe turtle1 --for 100ms");

@@ -3,11 +3,14 @@ package turtlelab.features;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.fixture.LongTags;
 import turtlelab.features.fixture.CommandLineLab;
 
 /** {@code labctl bench --commands} through its launcher. */
+@Tag(LongTags.LOAD)
 class CommandBenchIT {
     @Test
     void itTimesEveryCommandAndLeavesTheUsersLabAlone(@TempDir Path folder) throws Exception {

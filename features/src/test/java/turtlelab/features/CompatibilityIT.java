@@ -22,8 +22,8 @@ import turtlelab.common.base.Json;
 import turtlelab.features.fixture.CommandLineLab;
 
 /**
- * Exit codes, JSON, stored files and Gherkin steps as recorded from release 13f3e079. Never edit
- * the golden files.
+ * Exit codes, JSON, stored files and Gherkin steps as recorded from version 0.1.0. Never edit the
+ * golden files.
  */
 class CompatibilityIT {
     private static final Path GOLDEN = Path.of("src/test/resources/compatibility/13f3e079");

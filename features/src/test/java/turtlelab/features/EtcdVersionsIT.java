@@ -6,13 +6,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.base.RealComponents;
+import turtlelab.common.fixture.LongTags;
+import turtlelab.common.fixture.RealComponents;
 import turtlelab.features.fixture.CommandLineLab;
 import turtlelab.labctl.client.NodeClient;
 
 /** Labs of real etcd 3.5. With v2 off it stands in for 3.6, which is not packaged. */
+@Tag(LongTags.ETCD_35)
 class EtcdVersionsIT {
     private final Path programs = RealComponents.etcd35();
     private final String newer = " --binary " + programs.resolve("etcd");

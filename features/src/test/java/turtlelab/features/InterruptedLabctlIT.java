@@ -21,7 +21,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
-import turtlelab.features.fixture.BuiltPrograms;
+import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.fixture.BuiltPrograms;
 import turtlelab.labctl.dns.NodeRecords;
 import turtlelab.labctl.dns.server.DnsFaults;
 import turtlelab.labctl.dns.server.DnsServer;
@@ -36,7 +37,7 @@ import turtlelab.labctl.render.ProgressReporter;
 @EnabledOnOs(OS.LINUX)
 class InterruptedLabctlIT {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(30);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
     private static final String LAB =
             """

@@ -12,17 +12,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.common.base.Json;
-import turtlelab.common.base.RealComponents;
 import turtlelab.common.client.MetricSample;
-import turtlelab.features.fixture.BuiltPrograms;
+import turtlelab.common.fixture.BuiltPrograms;
+import turtlelab.common.fixture.LongTags;
+import turtlelab.common.fixture.RealComponents;
 import turtlelab.features.fixture.CommandLineLab;
 
 /** The real kube-apiserver, controller manager and kubeadm on a lab with default settings. */
+@Tag(LongTags.KUBERNETES)
 class KubernetesIT {
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
 

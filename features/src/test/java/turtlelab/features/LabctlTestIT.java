@@ -7,13 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import turtlelab.common.base.ThoroughMode;
-import turtlelab.features.base.ScenarioTimeouts;
-import turtlelab.features.fixture.BuiltPrograms;
+import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.fixture.BuiltPrograms;
+import turtlelab.common.fixture.LongTags;
 import turtlelab.features.fixture.CommandLineLab;
 
 /** {@code labctl test} through its launcher, in a folder outside the checkout. */
@@ -37,7 +38,7 @@ class LabctlTestIT {
 
     private String command(String scenarios) throws IOException {
         Files.writeString(folder.resolve("my.feature"), "Feature: Mine\n" + scenarios);
-        return "test my.feature --timeout-factor " + ScenarioTimeouts.ofSeconds(1).toSeconds();
+        return "test my.feature --timeout-factor " + TestTimeouts.ofSeconds(1).toSeconds();
     }
 
     @Test
@@ -152,8 +153,8 @@ class LabctlTestIT {
     }
 
     @Test
+    @Tag(LongTags.EXTENDED)
     void theExampleLosesADepositOnlyWithoutAFencingToken() throws Exception {
-        ThoroughMode.only("two labs, and leases that must expire");
         var examples = Path.of("examples/fencing").toAbsolutePath();
 
         assertThat(lab.run("test --no-html --timeout-factor 2 " + examples).output())

@@ -16,13 +16,14 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.Json;
-import turtlelab.common.base.ThoroughMode;
+import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.fixture.LongTags;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.features.base.ScenarioTimeouts;
 import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.lab.Engine;
@@ -36,9 +37,10 @@ import turtlelab.labctl.lab.action.UpAction;
 import turtlelab.labctl.render.ProgressReporter;
 
 /** Tests of the actual effect of process, disk and clock faults on turtled. */
+@Tag(LongTags.EXTENDED)
 class NodeFaultsIT {
 
-    private static final Duration TIMEOUT = ScenarioTimeouts.ofSeconds(30);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(30);
     private static final NodeSpec NODE = new NodeSpec("turtle1", "127.0.89.2", "10.0.89.2");
 
     /** A path longer than a Unix socket address allows. */
@@ -49,7 +51,6 @@ class NodeFaultsIT {
 
     @BeforeEach
     void createLab(@TempDir Path folder) throws InterruptedException {
-        ThoroughMode.only("a real node for each fault");
         lab =
                 LiveLab.on(
                         new Lab(

@@ -1,20 +1,21 @@
 package turtlelab.features;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import turtlelab.common.base.ThoroughMode;
+import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.fixture.BuiltPrograms;
+import turtlelab.common.fixture.LongTags;
+import turtlelab.common.fixture.NeedsEtcd;
+import turtlelab.common.fixture.ServerProcess;
 import turtlelab.common.http.SimpleHttp;
-import turtlelab.etcdctl.fixture.EtcdProcess;
-import turtlelab.features.fixture.BuiltPrograms;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.ProgramLocator;
 
@@ -22,7 +23,7 @@ import turtlelab.labctl.lab.ProgramLocator;
 class PrintedConfigIT {
 
     private static final int NET = 151;
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(30);
     private static final Map<String, String> STARTS =
             Map.of(
                     "yaml", "exec \"$0\" --config-file \"$1\"",
@@ -31,11 +32,19 @@ class PrintedConfigIT {
 
     @TempDir Path folder;
 
-    @ParameterizedTest
-    @ValueSource(strings = {"ETCD", "TURTLED"})
-    void eachFormatStartsIt(Engine engine) throws Exception {
-        ThoroughMode.only("it starts six processes");
-        assumeTrue(engine == Engine.TURTLED || EtcdProcess.isInstalled());
+    @Test
+    @Tag(LongTags.EXTENDED)
+    void eachFormatStartsTurtled() throws Exception {
+        startFromEachFormat(Engine.TURTLED);
+    }
+
+    @Test
+    @NeedsEtcd
+    void eachFormatStartsEtcd() throws Exception {
+        startFromEachFormat(Engine.ETCD);
+    }
+
+    private void startFromEachFormat(Engine engine) throws Exception {
         int net = engine == Engine.ETCD ? NET : NET + 1;
         var host = "127.2.%d.2".formatted(net);
         Files.writeString(
@@ -45,16 +54,16 @@ class PrintedConfigIT {
                 nodes: [{ name: turtle1, local: %s, vm: 10.0.0.2 }]
                 """
                         .formatted(host));
+        var url = "http://" + host + ":2379";
         var program = ProgramLocator.ofThisMachine(System.getenv()).daemon(engine).toString();
         for (var start : STARTS.entrySet()) {
             var file = printed(start.getKey());
             var command = List.of("sh", "-c", start.getValue(), program, file.toString());
-            try (var node = EtcdProcess.run(command, Map.of(), folder.resolve("log"), host)) {
-                assertThat(node.isHealthyWithin(60)).as(node::output).isTrue();
-                assertThat(body(SimpleHttp.Request.get(node.clientUrl() + "/v2/members")))
-                        .contains("turtle1");
+            try (var node = ServerProcess.start(folder.resolve("log"), Map.of(), command)) {
+                node.awaitHealthy(url);
+                assertThat(body(SimpleHttp.Request.get(url + "/v2/members"))).contains("turtle1");
                 var two = "{\"compare\":[{\"key\":\"YQ==\"},{\"key\":\"Yg==\"}]}";
-                assertThat(body(SimpleHttp.Request.postJson(node.clientUrl() + "/v3/kv/txn", two)))
+                assertThat(body(SimpleHttp.Request.postJson(url + "/v3/kv/txn", two)))
                         .contains("too many operations");
             }
         }

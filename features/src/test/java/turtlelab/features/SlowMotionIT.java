@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,10 +34,11 @@ import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.LabEventSource;
 import turtlelab.classroom.journal.EventJournal;
 import turtlelab.common.base.Deadline;
-import turtlelab.common.base.ThoroughMode;
+import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.fixture.LongTags;
+import turtlelab.common.fixture.ThoroughMode;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.features.base.ScenarioTimeouts;
 import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.daemon.RelayControlClient;
 import turtlelab.labctl.fault.model.FaultSpec;
@@ -63,7 +65,7 @@ import turtlelab.labctl.view.source.LabMonitor;
 @Execution(ExecutionMode.SAME_THREAD)
 class SlowMotionIT {
 
-    private static final Duration TIMEOUT = ScenarioTimeouts.ofSeconds(60);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(60);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     private static final int MAX_STEPS = 100;
 
@@ -237,8 +239,8 @@ class SlowMotionIT {
     }
 
     @Test
+    @Tag(LongTags.EXTENDED)
     void leasesAndRequestsDoNotExpireWhileTimeIsPaused() throws Exception {
-        ThoroughMode.only("waits until both would be over");
         var leader = leader();
         assertThat(post(leader, "/v3/lease/grant", "{\"ID\":7,\"TTL\":5}")).contains("\"7\"");
         time.set(ClockSpeed.HAND);

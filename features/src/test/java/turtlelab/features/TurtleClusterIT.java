@@ -14,8 +14,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.base.Json;
-import turtlelab.features.base.ScenarioTimeouts;
-import turtlelab.features.fixture.BuiltPrograms;
+import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.fixture.BuiltPrograms;
 import turtlelab.features.fixture.CommandLineLab;
 import turtlelab.junit.TurtleCluster;
 import turtlelab.labctl.client.KeyValueClient;
@@ -31,7 +31,7 @@ class TurtleClusterIT {
     @RegisterExtension static final TurtleCluster CLUSTER = TurtleCluster.of(3);
 
     private static NodeClient client(URI endpoint) {
-        return new NodeClient(endpoint.toString(), ScenarioTimeouts.ofSeconds(10));
+        return new NodeClient(endpoint.toString(), TestTimeouts.ofSeconds(10));
     }
 
     @Test

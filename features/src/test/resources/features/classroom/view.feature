@@ -111,6 +111,7 @@ Feature: The live view of a cluster
 
   Rule: Every action has a preview, and its effect is shown
 
+    @smoke
     Scenario: The leader is killed by a button
       Given a lab of 5 turtles is shown in a browser
       When she puts "greeting" = "hello" at the leader

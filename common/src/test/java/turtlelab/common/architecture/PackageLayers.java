@@ -7,6 +7,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -43,31 +44,24 @@ public record PackageLayers(String module, JavaClasses classes, List<List<String
 
     /** The dependencies on packages that are not in a lower layer. */
     List<String> violations() {
-        var violations = new ArrayList<String>();
-        var above = new ArrayList<String>();
-        for (var line : topDown) {
-            for (var area : line) {
-                var forbidden = new ArrayList<>(above);
-                line.stream().filter(equal -> !equal.equals(area)).forEach(forbidden::add);
-                violations.addAll(uses(area, forbidden));
+        var depths = new HashMap<String, Integer>();
+        for (int depth = 0; depth < topDown.size(); depth++) {
+            for (var area : topDown.get(depth)) {
+                depths.put(area, depth);
             }
-            above.addAll(line);
+        }
+        var violations = new ArrayList<String>();
+        for (var type : classes) {
+            var from = area(type);
+            for (var dependency : type.getDirectDependenciesFromSelf()) {
+                var to = area(dependency.getTargetClass().getBaseComponentType());
+                boolean areListed = depths.containsKey(from) && depths.containsKey(to);
+                if (areListed && !to.equals(from) && depths.get(to) <= depths.get(from)) {
+                    violations.add(dependency.getDescription());
+                }
+            }
         }
         return violations;
-    }
-
-    private List<String> uses(String area, List<String> forbidden) {
-        if (forbidden.isEmpty()) return List.of();
-        return noClasses()
-                .that()
-                .resideInAPackage(module + area + "..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(packages(forbidden))
-                .allowEmptyShould(true)
-                .evaluate(classes)
-                .getFailureReport()
-                .getDetails();
     }
 
     private String[] packages(List<String> areas) {

@@ -24,7 +24,7 @@ class InParallelTest {
 
     private static void await(CyclicBarrier barrier) {
         try {
-            barrier.await(10, TimeUnit.SECONDS);
+            barrier.await(TestTimeouts.seconds(10), TimeUnit.SECONDS);
         } catch (Exception e) {
             throw new AssertionError(e);
         }

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.http.SimpleHttp;
 
 /** Tests of which server certificates a client accepts. */
@@ -29,7 +30,7 @@ import turtlelab.common.http.SimpleHttp;
 class CaTrustManagerTest {
     private static final String ADDRESS = "127.0.0.1";
     private static final int NO_CONTENT = 204;
-    private static final int TIMEOUT_MILLIS = 30_000;
+    private static final int TIMEOUT_MILLIS = TestTimeouts.millis(30_000);
 
     /** Java calls a different trust manager method for each. */
     enum ClientType {

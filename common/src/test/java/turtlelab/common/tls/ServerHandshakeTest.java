@@ -17,6 +17,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.base.TestTimeouts;
 
 /** The checks of a server certificate that depend on the connection. */
 class ServerHandshakeTest {
@@ -57,7 +58,7 @@ class ServerHandshakeTest {
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
             parameters.setSignatureSchemes(schemes);
             socket.setSSLParameters(parameters);
-            socket.setSoTimeout(30_000);
+            socket.setSoTimeout(TestTimeouts.millis(30_000));
             socket.startHandshake();
         } finally {
             server.stop(0);

@@ -14,9 +14,9 @@ import java.util.concurrent.FutureTask;
 import net.serenitybdd.screenplay.Ability;
 import net.serenitybdd.screenplay.Actor;
 import turtlelab.common.base.Json;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.http.SimpleHttp;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.features.base.ScenarioTimeouts;
 import turtlelab.features.base.Waits;
 import turtlelab.features.lab.ScenarioLabHolder;
 import turtlelab.labctl.cert.CertSubject;
@@ -24,7 +24,7 @@ import turtlelab.labctl.cert.CertSubject;
 /** The Screenplay ability to call etcd's v2 API. It remembers the last outcome. */
 public final class UseTheV2Api implements Ability {
 
-    private static final Duration TIMEOUT = ScenarioTimeouts.ofSeconds(20);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(20);
 
     private final ScenarioLabHolder holder;
     private String lastOutcome = "";

@@ -13,11 +13,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.client.ClientConfig;
 import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.client.Login;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.features.base.ScenarioTimeouts;
 import turtlelab.features.base.Waits;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.client.NodeClient;
@@ -31,7 +31,7 @@ import turtlelab.labctl.lab.LiveLab;
  */
 public record ClusterRequests(LiveLab live, Optional<Login> login) {
     /** Long enough for an election. */
-    public static final Duration TIMEOUT = ScenarioTimeouts.ofSeconds(10);
+    public static final Duration TIMEOUT = TestTimeouts.ofSeconds(10);
 
     private static final Pattern DENIED =
             Pattern.compile("permission denied|authentication (is on|failed)");

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.etcdctl.client.V2MemberInfo;
-import turtlelab.features.base.ScenarioTimeouts;
 import turtlelab.features.base.Waits;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.client.NodeResult;
@@ -18,7 +18,7 @@ import turtlelab.labctl.lab.NodeNumbering;
 public final class MembershipEditor {
 
     /** After a membership change or failure, the cluster rejects changes for some seconds. */
-    private static final Duration ACCEPTED_WITHIN = ScenarioTimeouts.ofSeconds(30);
+    private static final Duration ACCEPTED_WITHIN = TestTimeouts.ofSeconds(30);
 
     private final ScenarioLab lab;
     private final LiveLab live;

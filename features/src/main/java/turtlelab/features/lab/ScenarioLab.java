@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import turtlelab.common.base.InParallel;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.etcdctl.client.V2MemberInfo;
-import turtlelab.features.base.ScenarioTimeouts;
 import turtlelab.features.base.Skip;
 import turtlelab.labctl.cli.support.ClientVariables;
 import turtlelab.labctl.client.NodeClient;
@@ -34,7 +34,7 @@ import turtlelab.labctl.render.ProgressReporter;
 
 /** A lab of real daemons that scenarios may break. Used by one thread at a time. */
 public final class ScenarioLab {
-    static final Duration HEALTHY_WITHIN = ScenarioTimeouts.ofSeconds(60);
+    static final Duration HEALTHY_WITHIN = TestTimeouts.ofSeconds(60);
 
     private static final Pattern NUMBERED = Pattern.compile("turtle([1-9])");
 

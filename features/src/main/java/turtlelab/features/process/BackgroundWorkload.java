@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Predicate;
 import turtlelab.common.base.Json;
-import turtlelab.features.base.ScenarioTimeouts;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.features.base.Waits;
 import turtlelab.labctl.lab.Signal;
 
 /** A {@code labctl check} that records a history while a scenario runs. */
 public final class BackgroundWorkload implements AutoCloseable {
-    private static final Duration TIMEOUT = ScenarioTimeouts.ofSeconds(55);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(55);
 
     /** The guarantees of the JSON report that together make a history linearizable. */
     private static final List<String> LINEARIZABILITY =

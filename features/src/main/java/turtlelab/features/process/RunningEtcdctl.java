@@ -14,8 +14,8 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import turtlelab.common.base.StdStreams;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.etcdctl.EtcdctlMain;
-import turtlelab.features.base.ScenarioTimeouts;
 import turtlelab.features.base.Waits;
 import turtlelab.labctl.lab.Signal;
 
@@ -23,8 +23,8 @@ import turtlelab.labctl.lab.Signal;
 public final class RunningEtcdctl {
 
     private static final Map<String, String> V3 = Map.of("ETCDCTL_API", "3");
-    private static final Duration TIMEOUT = ScenarioTimeouts.ofSeconds(20);
-    private static final Duration RESPONSE_TIMEOUT = ScenarioTimeouts.ofSeconds(5);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(20);
+    private static final Duration RESPONSE_TIMEOUT = TestTimeouts.ofSeconds(5);
 
     private final Supplier<String> output;
     private final Supplier<OptionalInt> awaitExit;

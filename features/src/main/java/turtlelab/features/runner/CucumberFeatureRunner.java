@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
 import turtlelab.common.base.Json;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.drivers.exec.CtrlCHandler;
-import turtlelab.features.base.ScenarioTimeouts;
 import turtlelab.features.lab.LabSite;
 import turtlelab.features.lab.RunSettings;
 import turtlelab.features.lab.RunningSite;
@@ -31,7 +31,7 @@ public final class CucumberFeatureRunner implements FeatureRunner {
 
     @Override
     public int run(TestPlan plan, CliSession session) throws IOException, InterruptedException {
-        System.setProperty(ScenarioTimeouts.FACTOR, String.valueOf(plan.timeoutFactor()));
+        System.setProperty(TestTimeouts.FACTOR, String.valueOf(plan.timeoutFactor()));
         var report = new ReportFolder(plan.output().report());
         report.configureSerenity();
         var streams = session.streams();

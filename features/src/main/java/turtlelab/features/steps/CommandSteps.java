@@ -7,13 +7,13 @@ import static turtlelab.features.steps.StepParameters.theOperator;
 import io.cucumber.java.en.Then;
 import io.cucumber.java.en.When;
 import java.time.Duration;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.features.abilities.RunCommands;
-import turtlelab.features.base.ScenarioTimeouts;
 
 /** Steps that run a shell command to its end. */
 @StepDoc("Commands")
 public final class CommandSteps {
-    private static final Duration TIMEOUT = ScenarioTimeouts.ofSeconds(60);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(60);
 
     @StepDoc(
             order = 1,

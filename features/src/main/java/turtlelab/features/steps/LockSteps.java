@@ -9,14 +9,14 @@ import io.cucumber.java.en.Then;
 import io.cucumber.java.en.When;
 import java.time.Duration;
 import net.serenitybdd.screenplay.Actor;
-import turtlelab.features.base.ScenarioTimeouts;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.features.questions.TheLockHolder;
 import turtlelab.features.tasks.UseALock;
 
 /** Steps for acquiring and waiting for locks. */
 @StepDoc("Locks")
 public final class LockSteps {
-    private static final Duration SOON = ScenarioTimeouts.ofSeconds(15);
+    private static final Duration SOON = TestTimeouts.ofSeconds(15);
 
     @StepDoc(order = 1, value = "Requests the lock, and waits until the client holds it.")
     @Given("{client} holds the lock {string}")

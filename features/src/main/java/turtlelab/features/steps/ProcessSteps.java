@@ -8,14 +8,14 @@ import io.cucumber.java.en.Then;
 import io.cucumber.java.en.When;
 import java.time.Duration;
 import org.hamcrest.Matchers;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.features.abilities.RunCommands;
-import turtlelab.features.base.ScenarioTimeouts;
 import turtlelab.labctl.lab.Signal;
 
 /** Steps for a program that runs beside the scenario. */
 @StepDoc("Background processes")
 public final class ProcessSteps {
-    private static final Duration STOP_TIMEOUT = ScenarioTimeouts.ofSeconds(20);
+    private static final Duration STOP_TIMEOUT = TestTimeouts.ofSeconds(20);
 
     @StepDoc(
             order = 1,

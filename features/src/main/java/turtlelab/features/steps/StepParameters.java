@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.Locale;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.actors.OnStage;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.features.base.ScenarioTimeouts;
 import turtlelab.features.lab.ScenarioLab;
 import turtlelab.features.lab.ScenarioLabHolder;
 
@@ -32,10 +32,10 @@ public final class StepParameters {
         return name;
     }
 
-    /** A timeout, scaled by {@link ScenarioTimeouts}. */
+    /** A timeout, scaled by {@link TestTimeouts}. */
     @ParameterType("([0-9]{1,6}) seconds?")
     public Duration limit(String seconds) {
-        return ScenarioTimeouts.ofSeconds(Long.parseLong(seconds));
+        return TestTimeouts.ofSeconds(Long.parseLong(seconds));
     }
 
     /** An etcd permission type. */

@@ -6,7 +6,6 @@ import io.cucumber.java.Before;
 import io.cucumber.java.Scenario;
 import java.io.IOException;
 import org.junit.jupiter.api.Assumptions;
-import turtlelab.common.base.ThoroughMode;
 
 /** Cucumber hooks that enable browser scenarios and clean up after them. */
 public final class BrowserHooks {
@@ -14,15 +13,8 @@ public final class BrowserHooks {
     /** They bring their own lab, so another engine, driver or TLS would only repeat them. */
     @Before(value = "@in-a-browser", order = 1)
     public void assumeEnabled() {
-        if (!Boolean.getBoolean("lab.browser")) {
-            ThoroughMode.only("the page in Chromium, also by -Dlab.browser");
-        }
         Assumptions.assumeFalse(Boolean.getBoolean("lab.tls"), "skipped: played without TLS");
-        if (!Chromium.isInstalled()) {
-            var reason = "Skipped: the page in a browser (apt-get install chromium-driver)";
-            System.out.println(reason);
-            Assumptions.abort(reason);
-        }
+        Assumptions.assumeTrue(Chromium.isInstalled(), "not installed: chromium, chromedriver");
     }
 
     /** A passing scenario leaves its lab reusable, unless a tag says otherwise. */

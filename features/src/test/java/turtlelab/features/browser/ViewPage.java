@@ -15,11 +15,11 @@ import org.openqa.selenium.WebElement;
 import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.remote.RemoteWebDriver;
 import org.openqa.selenium.support.ui.FluentWait;
-import turtlelab.features.base.ScenarioTimeouts;
+import turtlelab.common.base.TestTimeouts;
 
 /** The page object of the view. Nodes are read by their accessibility labels. */
 record ViewPage(RemoteWebDriver driver) {
-    private static final Duration TIMEOUT = ScenarioTimeouts.ofSeconds(45);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(45);
     private static final int WIDTH = 1360;
     private static final int HEIGHT = 800;
 

@@ -14,15 +14,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.openqa.selenium.io.FileHandler;
 import org.openqa.selenium.support.ui.FluentWait;
-import turtlelab.features.base.ScenarioTimeouts;
-import turtlelab.features.fixture.BuiltPrograms;
+import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.fixture.BuiltPrograms;
 import turtlelab.labctl.lab.ProgramLocator;
 
 /** A lab on its own seat and its {@code labctl view}, both driven through the command line. */
 final class ViewedLab {
     private static final String SEAT = "87";
-    private static final Duration TIMEOUT = ScenarioTimeouts.ofSeconds(120);
-    private static final Duration CALL_TIMEOUT = ScenarioTimeouts.ofSeconds(10);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(120);
+    private static final Duration CALL_TIMEOUT = TestTimeouts.ofSeconds(10);
     private static final Pattern ADDRESS = Pattern.compile("http://\\S+#token=\\w{32}");
 
     private final Path folder;

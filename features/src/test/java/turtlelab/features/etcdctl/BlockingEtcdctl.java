@@ -18,14 +18,15 @@ import java.util.concurrent.TimeUnit;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.StdStreams;
+import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.fixture.RealComponents;
 import turtlelab.etcdctl.EtcdctlMain;
-import turtlelab.etcdctl.SingleEtcd;
 
 /** An etcdctl command that runs until it is stopped, and its output so far. */
 final class BlockingEtcdctl implements AutoCloseable {
 
     private static final Map<String, String> V3 = Map.of("ETCDCTL_API", "3");
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(30);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     private final List<String> lines = new CopyOnWriteArrayList<>();
@@ -61,7 +62,7 @@ final class BlockingEtcdctl implements AutoCloseable {
     }
 
     static BlockingEtcdctl debians(String url, String... args) throws IOException {
-        var command = new ArrayList<>(List.of(SingleEtcd.ETCDCTL.toString()));
+        var command = new ArrayList<>(List.of(RealComponents.etcdctl()));
         command.addAll(args(url, args));
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().putAll(V3);

@@ -1,7 +1,6 @@
 package turtlelab.features.etcdctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,9 +14,9 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.base.ThoroughMode;
+import turtlelab.common.fixture.NeedsEtcd;
+import turtlelab.common.fixture.SingleMember;
 import turtlelab.etcdctl.EtcdctlResult;
-import turtlelab.etcdctl.SingleEtcd;
 
 /**
  * A differential test that runs {@code differential.txt} with Debian's etcdctl and ours, each
@@ -31,7 +30,6 @@ class DifferentialIT {
     private static final Pattern GRANT = Pattern.compile("lease (\\p{XDigit}{16}) granted");
     private static final Path GOLDEN_FILE =
             Path.of("src/test/resources/turtlelab/features/etcdctl/differential.said");
-    private static final String MIXED = "a pair of one original and one of ours";
 
     private static final List<EtcdctlCase> LINES = EtcdctlCase.read("differential.txt");
     private static final List<EtcdctlCase> V2 =
@@ -48,11 +46,9 @@ class DifferentialIT {
 
     @Test
     @Order(1)
+    @NeedsEtcd
     void upstreamMatchesTheGoldenFile() throws Exception {
         boolean records = Boolean.getBoolean("etcdctl.record");
-        if (!records) {
-            assumeOriginals("the originals alone");
-        }
         var output = onEtcd(EtcdctlResult::debians);
         if (records) {
             output.write(GOLDEN_FILE);
@@ -66,20 +62,20 @@ class DifferentialIT {
     }
 
     @Test
+    @NeedsEtcd
     void debiansEtcdctlOnTurtledMatchesUpstream() throws Exception {
-        assumeOriginals(MIXED);
         assertOriginal(onTurtled(EtcdctlResult::debians));
     }
 
     @Test
+    @NeedsEtcd
     void ourEtcdctlOnEtcdMatchesUpstream() throws Exception {
-        assumeOriginals(MIXED);
         assertOriginal(onEtcd(EtcdctlResult::ours));
     }
 
     @Test
     void turtledReportsTheAuthRevisionLikeNewerEtcd() throws InterruptedException {
-        try (var node = StandaloneTurtled.start(folder)) {
+        try (var node = SingleMember.startTurtled(folder)) {
             assertThat(output(node, "auth status"))
                     .isEqualTo("Authentication Status: false\nAuthRevision: 1\n");
             output(node, "user add root:pw");
@@ -89,16 +85,9 @@ class DifferentialIT {
         }
     }
 
-    private static String output(StandaloneTurtled node, String line) {
+    private static String output(SingleMember node, String line) {
         var words = line + " --command-timeout 60s --endpoints " + node.url();
         return EtcdctlResult.ours(Map.of(), words.split(" ")).out();
-    }
-
-    private static void assumeOriginals(String what) {
-        ThoroughMode.only(what);
-        var reason = "etcd and etcdctl are not installed: no comparison with the original";
-        if (!SingleEtcd.isInstalled()) System.err.println("skipped: " + reason);
-        assumeTrue(SingleEtcd.isInstalled(), reason);
     }
 
     private static void assertOriginal(RecordedOutputs actual) throws IOException {
@@ -108,7 +97,7 @@ class DifferentialIT {
     }
 
     private RecordedOutputs onEtcd(Program program) throws Exception {
-        try (var etcd = SingleEtcd.start(folder)) {
+        try (var etcd = SingleMember.startEtcd(folder)) {
             return new RecordedOutputs(runAll(LINES, program, etcd.url()));
         }
     }
@@ -117,7 +106,8 @@ class DifferentialIT {
     private RecordedOutputs onTurtled(Program program) throws Exception {
         var output = new ArrayList<String>();
         for (var lines : List.of(V2, V3)) {
-            try (var node = StandaloneTurtled.start(Files.createTempDirectory(folder, "turtled"))) {
+            try (var node =
+                    SingleMember.startTurtled(Files.createTempDirectory(folder, "turtled"))) {
                 output.addAll(runAll(lines, program, node.url()));
             }
         }

@@ -1,7 +1,6 @@
 package turtlelab.features.etcdctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,9 +8,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.base.ThoroughMode;
+import turtlelab.common.fixture.NeedsEtcd;
+import turtlelab.common.fixture.NeedsProgram;
+import turtlelab.common.fixture.SingleMember;
 import turtlelab.etcdctl.EtcdctlResult;
-import turtlelab.etcdctl.SingleEtcd;
 
 /**
  * Tests that Debian's etcdctl and ours share locks and elections, on etcd and on turtled: each
@@ -24,18 +24,17 @@ class EtcdctlInteropIT {
     @TempDir Path folder;
 
     @Test
+    @NeedsEtcd
     void locksAndElectionsInteroperateOnEtcd() throws Exception {
-        ThoroughMode.only("the same at the real etcd");
-        assumeTrue(SingleEtcd.isInstalled(), "Skipped: etcd and etcdctl are not installed");
-        try (var member = SingleEtcd.start(folder)) {
+        try (var member = SingleMember.startEtcd(folder)) {
             passAround(member.url());
         }
     }
 
     @Test
+    @NeedsProgram("etcdctl")
     void locksAndElectionsInteroperateOnTurtled() throws Exception {
-        assumeTrue(SingleEtcd.isInstalled(), "Skipped: etcd and etcdctl are not installed");
-        try (var member = StandaloneTurtled.start(folder)) {
+        try (var member = SingleMember.startTurtled(folder)) {
             passAround(member.url());
         }
     }

@@ -15,9 +15,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import turtlelab.common.base.StdStreams;
+import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.fixture.RealComponents;
 import turtlelab.etcdctl.EtcdctlMain;
 import turtlelab.etcdctl.EtcdctlResult;
-import turtlelab.etcdctl.SingleEtcd;
 
 /**
  * An etcdctl run that lasts until it has printed a given number of lines on stdout and stderr. Then
@@ -28,7 +29,7 @@ final class StreamingRun {
 
     static final int STOPPED = -1;
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(30);
 
     private final CapturedOutput out;
     private final CapturedOutput err;
@@ -136,7 +137,7 @@ final class StreamingRun {
             int lines, Map<String, String> environment, String input, List<String> args)
             throws InterruptedException, IOException {
         var run = new StreamingRun(lines);
-        var command = new ArrayList<>(List.of(SingleEtcd.ETCDCTL.toString()));
+        var command = new ArrayList<>(List.of(RealComponents.etcdctl()));
         command.addAll(args);
         var builder = new ProcessBuilder(command);
         builder.environment().keySet().removeIf(it -> it.startsWith("ETCDCTL_"));
@@ -174,7 +175,7 @@ final class StreamingRun {
         return ProcessHandle.current()
                 .descendants()
                 .map(it -> it.info().commandLine().orElse(""))
-                .filter(it -> it.startsWith(SingleEtcd.ETCDCTL.toString()))
+                .filter(it -> it.startsWith(RealComponents.etcdctl()))
                 .toList();
     }
 

@@ -1,7 +1,6 @@
 package turtlelab.features.etcdctl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,14 +17,16 @@ import java.util.concurrent.Future;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.base.ThoroughMode;
+import turtlelab.common.fixture.NeedsEtcd;
+import turtlelab.common.fixture.SingleMember;
+import turtlelab.common.fixture.ThoroughMode;
 import turtlelab.etcdctl.EtcdctlResult;
-import turtlelab.etcdctl.SingleEtcd;
 
 /**
  * A differential test of the long-running v2 commands: Debian's etcdctl and ours must print
  * identical output on an etcd and a turtled with the same history.
  */
+@NeedsEtcd
 class V2WatchIT {
 
     private static final Map<String, String> V2 = Map.of("ETCDCTL_API", "2");
@@ -72,11 +73,11 @@ class V2WatchIT {
 
     @Test
     void longRunningCommandsPrintTheSameForAllPairs() throws Exception {
-        assumeTrue(SingleEtcd.isInstalled(), "Skipped: etcd and etcdctl are not installed");
         var softly = new SoftAssertions();
-        try (var etcd = SingleEtcd.start(Files.createDirectory(folder.resolve("etcd")));
+        try (var etcd = SingleMember.startEtcd(Files.createDirectory(folder.resolve("etcd")));
                 var node =
-                        StandaloneTurtled.start(Files.createDirectory(folder.resolve("turtled")))) {
+                        SingleMember.startTurtled(
+                                Files.createDirectory(folder.resolve("turtled")))) {
             write(etcd.url());
             write(node.url());
             compare(softly, etcd.url(), node.url());

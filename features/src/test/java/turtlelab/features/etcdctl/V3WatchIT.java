@@ -3,7 +3,6 @@ package turtlelab.features.etcdctl;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,14 +18,15 @@ import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.base.ThoroughMode;
+import turtlelab.common.fixture.NeedsEtcd;
+import turtlelab.common.fixture.SingleMember;
 import turtlelab.etcdctl.EtcdctlResult;
-import turtlelab.etcdctl.SingleEtcd;
 
 /**
  * A differential test of the watches in {@code watching.txt}: Debian's etcdctl and ours must have
  * identical output and exit codes on one real etcd.
  */
+@NeedsEtcd
 class V3WatchIT {
 
     private static final Map<String, String> V3 = Map.of("ETCDCTL_API", "3");
@@ -90,9 +90,7 @@ class V3WatchIT {
 
     @Test
     void ourWatchesMatchUpstream() throws Exception {
-        ThoroughMode.only("our etcdctl at the real etcd");
-        assumeTrue(SingleEtcd.isInstalled(), "Skipped: etcd and etcdctl are not installed");
-        try (var etcd = SingleEtcd.start(folder)) {
+        try (var etcd = SingleMember.startEtcd(folder)) {
             write(etcd.url());
             compare(etcd.url(), etcd.url());
         }
@@ -100,9 +98,8 @@ class V3WatchIT {
 
     @Test
     void watchesMatchOnTurtled() throws Exception {
-        assumeTrue(SingleEtcd.isInstalled(), "Skipped: etcd and etcdctl are not installed");
-        try (var etcd = SingleEtcd.start(Files.createDirectory(folder.resolve("etcd")));
-                var own = StandaloneTurtled.start(Files.createDirectory(folder.resolve("own")))) {
+        try (var etcd = SingleMember.startEtcd(Files.createDirectory(folder.resolve("etcd")));
+                var own = SingleMember.startTurtled(Files.createDirectory(folder.resolve("own")))) {
             write(etcd.url());
             write(own.url());
             compare(etcd.url(), own.url());
@@ -112,8 +109,7 @@ class V3WatchIT {
     /** Order is guaranteed within each watch, not between them. */
     @Test
     void twoWatchesOnOneStreamAreEachOrdered() throws Exception {
-        assumeTrue(SingleEtcd.isInstalled(), "Skipped: etcd and etcdctl are not installed");
-        try (var etcd = SingleEtcd.start(folder)) {
+        try (var etcd = SingleMember.startEtcd(folder)) {
             write(etcd.url());
             var of = List.of("--endpoints", etcd.url(), "watch");
             var ofA = events(StreamingRun.debians(12, V3, "", and(of, "a", "--rev", "4")));
@@ -171,8 +167,7 @@ class V3WatchIT {
     /** A run that prints too little, or nothing, is still stopped. */
     @Test
     void anAbandonedUpstreamRunLeavesNoProcess() throws Exception {
-        assumeTrue(SingleEtcd.isInstalled(), "Skipped: etcd and etcdctl are not installed");
-        try (var etcd = SingleEtcd.start(folder)) {
+        try (var etcd = SingleMember.startEtcd(folder)) {
             var args = List.of("--endpoints", etcd.url(), "watch", "nothing");
             Thread.currentThread().interrupt();
             assertThatThrownBy(() -> StreamingRun.debians(1, V3, "", args))

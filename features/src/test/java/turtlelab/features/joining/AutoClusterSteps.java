@@ -20,9 +20,9 @@ import java.time.Duration;
 import java.util.List;
 import net.serenitybdd.screenplay.Question;
 import org.hamcrest.Matcher;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.client.GatewayException;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.features.base.ScenarioTimeouts;
 
 /** Steps for the hosts of an automatic cluster. */
 public final class AutoClusterSteps {
@@ -31,7 +31,7 @@ public final class AutoClusterSteps {
     @Given("{int} hosts that volunteer for a cluster of {int}")
     public void hostsThatVolunteer(int hosts, int size) throws IOException, InterruptedException {
         theHosts().startHosts(hosts, size);
-        areMembers(ScenarioTimeouts.ofSeconds(60), hasSize(size));
+        areMembers(TestTimeouts.ofSeconds(60), hasSize(size));
     }
 
     @When("the operator asks for {int} members")

@@ -8,14 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.GatewayException;
 import turtlelab.common.client.RemoteKeySpace;
+import turtlelab.common.fixture.ServerProcess;
 import turtlelab.common.membership.auto.AutoClusterKeys;
 import turtlelab.drivers.exec.FileTree;
-import turtlelab.features.base.ScenarioTimeouts;
 import turtlelab.labctl.auto.AutoClusterClient;
 import turtlelab.labctl.auto.AutoClusterDemo;
 import turtlelab.labctl.auto.HostRow;
@@ -32,10 +32,9 @@ public final class AutoHostsFixture {
     /** Data and logs, kept for inspection until the next hosts start or the build is cleaned. */
     private static final Path FOLDER = Path.of("target", "volunteers").toAbsolutePath();
 
-    private static final int EXIT_TIMEOUT_SECONDS = 20;
-    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(2);
 
-    private final Map<String, Process> hosts = new TreeMap<>();
+    private final Map<String, ServerProcess> hosts = new TreeMap<>();
 
     private AutoHostsFixture() {}
 
@@ -45,7 +44,7 @@ public final class AutoHostsFixture {
 
     /** Starts the hosts; if that many already run, only sets the target size. */
     public void startHosts(int count, int size) throws IOException, InterruptedException {
-        if (hosts.size() == count && hosts.values().stream().allMatch(Process::isAlive)) {
+        if (hosts.size() == count && hosts.values().stream().allMatch(ServerProcess::isAlive)) {
             cluster().size(size);
             return;
         }
@@ -59,22 +58,20 @@ public final class AutoHostsFixture {
         }
     }
 
-    private static Process start(List<String> program, int number, int size) throws IOException {
+    private static ServerProcess start(List<String> program, int number, int size) {
         var command = new ArrayList<>(program);
         command.addAll(List.of("--hostname", "h" + number));
         command.addAll(List.of("--client-urls", client(number)));
         command.addAll(List.of("--server-urls", "http://" + address(number) + ":2380"));
         command.addAll(List.of("--data-dir", FOLDER.resolve("h" + number).toString()));
         // A short lease expires while JVMs start on a busy machine, and members then come and go.
-        var lease = ScenarioTimeouts.ofSeconds(5).toSeconds() + "s";
+        var lease = TestTimeouts.ofSeconds(5).toSeconds() + "s";
         command.addAll(List.of("--auto-lease", lease, "--auto-settle", "1s"));
         command.addAll(
                 number == 1
                         ? List.of("--ideal-cluster-size", "" + size)
                         : List.of("--seeds", client(1)));
-        var builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.redirectOutput(FOLDER.resolve("h" + number + ".log").toFile());
-        return builder.start();
+        return ServerProcess.start(FOLDER.resolve("h" + number + ".log"), Map.of(), command);
     }
 
     private static String address(int number) {
@@ -128,16 +125,13 @@ public final class AutoHostsFixture {
         if (process == null) {
             throw new IllegalStateException("no host " + name);
         }
-        process.destroyForcibly().waitFor();
+        process.close();
         return name;
     }
 
     /** Stops all hosts. */
     public void clear() throws InterruptedException {
-        hosts.values().forEach(Process::destroyForcibly);
-        for (var process : hosts.values()) {
-            process.waitFor(EXIT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        }
+        hosts.values().forEach(ServerProcess::close);
         hosts.clear();
     }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import turtlelab.common.base.Clock;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.client.ClientConfig;
 import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.client.GatewayCluster;
@@ -25,7 +26,6 @@ import turtlelab.common.membership.join.Joiner;
 import turtlelab.common.membership.join.LearnerPromotion;
 import turtlelab.common.membership.join.MemberSources;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.features.base.ScenarioTimeouts;
 import turtlelab.features.lab.RunSettings;
 import turtlelab.labctl.discovery.DiscoveryServer;
 import turtlelab.labctl.discovery.DiscoveryTokenStore;
@@ -48,14 +48,14 @@ public final class DiscoveryLabFixture implements AutoCloseable {
     private static final String ADDRESS =
             RunSettings.current().lab().engine() == Engine.TURTLED ? "127.0.92." : "127.0.93.";
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(2);
 
     /** For a service that has just started in this process while other labs run. */
-    private static final Duration FIRST_RESPONSE_TIMEOUT = ScenarioTimeouts.ofSeconds(20);
+    private static final Duration FIRST_RESPONSE_TIMEOUT = TestTimeouts.ofSeconds(20);
 
-    private static final Duration HEALTHY_WITHIN = Duration.ofSeconds(60);
-    private static final Duration PROMOTE_TIMEOUT = Duration.ofSeconds(40);
-    private static final Duration LISTED_WITHIN = Duration.ofSeconds(10);
+    private static final Duration HEALTHY_WITHIN = TestTimeouts.ofSeconds(60);
+    private static final Duration PROMOTE_TIMEOUT = TestTimeouts.ofSeconds(40);
+    private static final Duration LISTED_WITHIN = TestTimeouts.ofSeconds(10);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final Duration DOWN_WITHIN = Duration.ofSeconds(5);
     private static final int CLIENT_PORT = 2379;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import turtlelab.common.base.Clock;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.discovery.dns.DnsJavaResolver;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.dns.DnsCluster;
@@ -32,8 +33,8 @@ public final class DnsLabFixture implements AutoCloseable {
 
     private static final String ADDRESS = "127.0.91.";
     private static final long TTL_SECONDS = 1;
-    private static final Duration TIMEOUT = Duration.ofSeconds(2);
-    private static final Duration HEALTHY_WITHIN = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(2);
+    private static final Duration HEALTHY_WITHIN = TestTimeouts.ofSeconds(60);
 
     private final DnsServer server;
     private Optional<DnsCluster> cluster = Optional.empty();

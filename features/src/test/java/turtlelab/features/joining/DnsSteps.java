@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.discovery.dns.DnsLookupException;
 import turtlelab.common.discovery.dns.SrvEndpoints;
 import turtlelab.drivers.exec.LabException;
@@ -18,7 +19,7 @@ import turtlelab.features.joining.DnsLabFixture.Creation;
 
 /** Steps for DNS discovery; one instance per scenario. */
 public final class DnsSteps {
-    private static final Duration READY_WITHIN = Duration.ofSeconds(30);
+    private static final Duration READY_WITHIN = TestTimeouts.ofSeconds(30);
 
     private Optional<DnsLabFixture> fixture = Optional.empty();
     private String failure = "it did not fail";

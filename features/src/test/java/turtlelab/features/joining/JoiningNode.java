@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import turtlelab.common.base.Clock;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.membership.join.JoinJournal;
@@ -14,14 +15,13 @@ import turtlelab.common.membership.join.Joiner;
 import turtlelab.common.membership.join.LearnerPromotion;
 import turtlelab.common.membership.join.MemberSources;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.features.base.ScenarioTimeouts;
 import turtlelab.features.lab.ScenarioLab;
 
 /** A helper that joins a node to the lab's cluster as {@code labctl join} does. */
 public final class JoiningNode {
-    private static final Duration PROBE = ScenarioTimeouts.ofSeconds(2);
+    private static final Duration PROBE = TestTimeouts.ofSeconds(2);
     private static final Duration DEAD_AFTER = Duration.ofMillis(600);
-    private static final Duration PROMOTE_TIMEOUT = ScenarioTimeouts.ofSeconds(40);
+    private static final Duration PROMOTE_TIMEOUT = TestTimeouts.ofSeconds(40);
     private static final int CLIENT_PORT = 2379;
 
     private final ScenarioLab lab;

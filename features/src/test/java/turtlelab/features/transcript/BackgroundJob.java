@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
-import turtlelab.features.base.ScenarioTimeouts;
+import turtlelab.common.base.TestTimeouts;
 
 /**
  * A background shell command. Its output goes to a file so that it does not mix with that of other
@@ -18,8 +18,8 @@ record BackgroundJob(Path scratch) {
 
     private static final Pattern AND = Pattern.compile("(?s).*[^&]&\\s*(?:#.*)?");
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
-    private static final Duration READY_WITHIN = ScenarioTimeouts.ofSeconds(5);
-    private static final Duration OUTPUT_TIMEOUT = ScenarioTimeouts.ofSeconds(60);
+    private static final Duration READY_WITHIN = TestTimeouts.ofSeconds(5);
+    private static final Duration OUTPUT_TIMEOUT = TestTimeouts.ofSeconds(60);
 
     static boolean isBackground(String command) {
         return AND.matcher(command).matches();

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
+import turtlelab.common.base.TestTimeouts;
 
 /**
  * A shell in an unprivileged network namespace that has all addresses of the seeds. Closing it, or
@@ -56,7 +57,8 @@ final class IsolatedShell implements AutoCloseable {
         try {
             var trial = isolated("ip", "link", "set", "lo", "up").start();
             trial.getInputStream().readAllBytes();
-            return trial.waitFor(10, TimeUnit.SECONDS) && trial.exitValue() == 0;
+            return trial.waitFor(TestTimeouts.seconds(10), TimeUnit.SECONDS)
+                    && trial.exitValue() == 0;
         } catch (IOException _) {
             return false;
         } catch (InterruptedException _) {

@@ -4,12 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.labctl.lab.Engine;
 
@@ -17,12 +12,9 @@ import turtlelab.labctl.lab.Engine;
  * Maintenance transcripts, run on each engine with its own etcdctl, because data directories and
  * the tools that restore them are engine-specific.
  */
-@ParameterizedClass
-@MethodSource("turtlelab.features.transcript.TranscriptRunner#engines")
-@Execution(ExecutionMode.CONCURRENT)
 class MaintenanceTranscriptsIT {
 
-    @Parameter Engine engine;
+    private final Engine engine = TranscriptRunner.chosenEngine();
     @TempDir Path folder;
 
     @BeforeAll

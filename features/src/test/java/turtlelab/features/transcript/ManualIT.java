@@ -7,16 +7,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import turtlelab.features.fixture.BuiltPrograms;
+import turtlelab.common.fixture.BuiltPrograms;
+import turtlelab.common.fixture.LongTags;
 import turtlelab.labctl.lab.ProgramLocator;
 
 /**
  * A test that runs every command of README.md and docs verbatim. It is too slow for the build: run
  * {@code .ci/manual [PAGE...]}.
  */
+@Tag(LongTags.MANUAL)
 class ManualIT {
 
     private static final Path PROJECT = ProgramLocator.home().orElseThrow();

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import turtlelab.features.base.ScenarioTimeouts;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.features.transcript.ManualPage.Exchange;
 
 /**
@@ -23,18 +23,15 @@ import turtlelab.features.transcript.ManualPage.Exchange;
  */
 record ManualRunner(Path project, Path scratch) {
 
-    private static final Duration TIMEOUT = ScenarioTimeouts.ofSeconds(120);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(120);
 
-    /**
-     * The inherited variables: where Java and containers are, and tuning for short-lived processes.
-     */
+    /** The inherited variables: where Java and containers are. */
     private static final Set<String> INHERITED_VARIABLES =
             Set.of(
                     "HOME",
                     "USER",
                     "JAVA_HOME",
                     "TURTLE_JAVA_HOME",
-                    "TURTLED_BRIEF",
                     "LAB_CONTAINERS",
                     "CONTAINERS_STORAGE_CONF",
                     "DOCKER_HOST");

@@ -5,31 +5,26 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import turtlelab.common.base.ThoroughMode;
+import turtlelab.common.fixture.LongTags;
+import turtlelab.common.fixture.ThoroughMode;
 import turtlelab.labctl.lab.Engine;
 
 /**
  * Tests that replay the seeds' walkthroughs verbatim, on their addresses and so with their member
- * IDs: on turtled and real etcd, with Debian's etcdctl and ours.
+ * IDs: on turtled or real etcd, with Debian's etcdctl and ours.
  */
-@ParameterizedClass
-@MethodSource("turtlelab.features.transcript.TranscriptRunner#engines")
-@Execution(ExecutionMode.CONCURRENT)
 class SeedTranscriptsIT {
 
     private static final String TO_TWO = "grow_to_two.transcript";
     private static final String TO_FIVE = "grow_to_five.transcript";
 
-    @Parameter Engine engine;
+    private final Engine engine = TranscriptRunner.chosenEngine();
     @TempDir Path folder;
 
     @BeforeAll
@@ -73,14 +68,14 @@ class SeedTranscriptsIT {
     }
 
     @Test
+    @Tag(LongTags.EXTENDED)
     void itGrowsToFiveByOurEtcdctl() throws IOException {
-        ThoroughMode.only("the same walk once more; a scenario grows to five");
         TranscriptRunner.on(engine, folder, TranscriptRunner.Etcdctl.OURS).run("", TO_TWO, TO_FIVE);
     }
 
     @Test
+    @Tag(LongTags.EXTENDED)
     void itGrowsToFiveAndToleratesAnyTwoFailures() throws IOException {
-        ThoroughMode.only("twenty restarts; a scenario has some of them");
         TranscriptRunner.on(engine, folder, TranscriptRunner.Etcdctl.DEBIANS)
                 .run("", TO_TWO, TO_FIVE, "any_two.transcript");
     }

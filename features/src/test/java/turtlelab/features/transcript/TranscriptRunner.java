@@ -14,8 +14,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
-import turtlelab.features.fixture.BuiltPrograms;
+import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.fixture.BuiltPrograms;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.ProgramLocator;
 
@@ -29,7 +29,7 @@ record TranscriptRunner(Path folder, Engine engine, List<Etcdctl> etcdctls, bool
 
     private static final Path HOME = ProgramLocator.home().orElseThrow();
     private static final Path DEBIANS = Path.of("/usr/bin/etcdctl");
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(120);
 
     /** Keeps a slow host from changing the output. */
     private static final String SCRIPT =
@@ -45,7 +45,7 @@ record TranscriptRunner(Path folder, Engine engine, List<Etcdctl> etcdctls, bool
     private static final String CLOCKED =
             """
             . '%1$s/labctl/launcher/flags'
-            exec '%3$s/bin/java' $flags -Xmx128m -XX:TieredStopAtLevel=1 \
+            exec '%3$s/bin/java' $flags -Xmx128m \
             '-XX:AOTCache=%2$s/turtled.aot' \
             -cp '%2$s/launch/turtled.jar:%2$s/test-classes' \
             turtlelab.node.app.ClockedNode
@@ -70,16 +70,16 @@ record TranscriptRunner(Path folder, Engine engine, List<Etcdctl> etcdctls, bool
         return new TranscriptRunner(folder, Engine.TURTLED, etcdctls, true);
     }
 
-    /** This run's engine, and real etcd unless it is skipped. */
-    static Stream<Engine> engines() {
-        var asked = System.getProperty("lab.engine", "turtled").toUpperCase(Locale.ROOT);
-        var oracle = Boolean.getBoolean("oracle.skip") ? Stream.<Engine>of() : Stream.of(ETCD);
-        return Stream.concat(Stream.of(Engine.valueOf(asked)), oracle).distinct();
+    /** This run's engine: {@code -Dlab.engine}. */
+    static Engine chosenEngine() {
+        return Engine.valueOf(System.getProperty("lab.engine", "turtled").toUpperCase(Locale.ROOT));
     }
 
     /** Builds the programs once in advance, instead of at the first command. */
     static void build() {
-        assume(IsolatedShell.isSupported(), "this machine lets users have no network of their own");
+        assumeTrue(
+                IsolatedShell.isSupported(),
+                "this machine lets users have no network of their own");
         BuiltPrograms.program("node/bin/turtled");
         BuiltPrograms.program("labctl/bin/etcdctl");
     }
@@ -88,14 +88,14 @@ record TranscriptRunner(Path folder, Engine engine, List<Etcdctl> etcdctls, bool
     private String daemon() {
         if (clocked) {
             var target = HOME.resolve("node/target");
-            assume(
+            assumeTrue(
                     Files.exists(
                             target.resolve("test-classes/turtlelab/node/app/ClockedNode.class")),
                     "the tests of turtled are not built (./mvnw test-compile)");
             return CLOCKED.formatted(HOME, target, System.getProperty("java.home")).strip();
         }
         var program = engine == ETCD ? Path.of("/usr/bin/etcd") : HOME.resolve("node/bin/turtled");
-        assume(Files.isExecutable(program), program + " is not installed");
+        assumeTrue(Files.isExecutable(program), program + " is not installed");
         return "exec " + program;
     }
 
@@ -108,7 +108,7 @@ record TranscriptRunner(Path folder, Engine engine, List<Etcdctl> etcdctls, bool
         link("bin/etcd", "#!/bin/sh\n" + daemon() + " \"$@\"\n");
         link("bin/labctl", "#!/bin/sh\nexec " + HOME.resolve("labctl/bin/labctl") + " \"$@\"\n");
         for (var each : etcdctls) {
-            assume(Files.isExecutable(each.program()), each.program() + " is not installed");
+            assumeTrue(Files.isExecutable(each.program()), each.program() + " is not installed");
             link(each + "/etcdctl", SCRIPT.formatted(each.program()));
         }
         var quickest = Files.isExecutable(DEBIANS) ? Etcdctl.DEBIANS : Etcdctl.OURS;
@@ -168,10 +168,5 @@ record TranscriptRunner(Path folder, Engine engine, List<Etcdctl> etcdctls, bool
         Files.createDirectories(requireNonNull(script.getParent()));
         Files.writeString(script, text);
         Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
-    }
-
-    private static void assume(boolean isGiven, String reason) {
-        if (!isGiven) System.err.println("skipped: " + reason);
-        assumeTrue(isGiven, reason);
     }
 }

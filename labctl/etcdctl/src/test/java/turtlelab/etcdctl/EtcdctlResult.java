@@ -16,12 +16,14 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import turtlelab.common.base.StdStreams;
+import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.fixture.RealComponents;
 
 /** The result of an etcdctl run. */
 public record EtcdctlResult(int exitCode, String out, String err) {
 
     /** Longer than any compared command takes. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(90);
 
     /** Runs ours, in this process. */
     public static EtcdctlResult ours(
@@ -74,7 +76,7 @@ public record EtcdctlResult(int exitCode, String out, String err) {
     public static EtcdctlResult debians(
             Map<String, String> environment, String input, List<String> args, Charset charset)
             throws InterruptedException {
-        var command = new ArrayList<>(List.of(SingleEtcd.ETCDCTL.toString()));
+        var command = new ArrayList<>(List.of(RealComponents.etcdctl()));
         command.addAll(args);
         var builder = new ProcessBuilder(command);
         builder.environment().keySet().removeIf(it -> it.startsWith("ETCDCTL_"));

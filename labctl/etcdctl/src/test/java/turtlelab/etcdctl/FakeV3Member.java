@@ -21,6 +21,7 @@ import turtlelab.api.RangeResponse;
 import turtlelab.api.ResponseHeader;
 import turtlelab.api.StatusRequest;
 import turtlelab.api.StatusResponse;
+import turtlelab.common.base.TestTimeouts;
 
 /** A fake gRPC member with one key, {@code one = uno}, unless it is set to fail. */
 final class FakeV3Member implements AutoCloseable {
@@ -114,6 +115,6 @@ final class FakeV3Member implements AutoCloseable {
 
     @Override
     public void close() throws InterruptedException {
-        server.shutdownNow().awaitTermination(5, TimeUnit.SECONDS);
+        server.shutdownNow().awaitTermination(TestTimeouts.seconds(5), TimeUnit.SECONDS);
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Every command and option of release 13f3e079 is still accepted. Never edit the golden file. */
+/** Every command and option of version 0.1.0 is still accepted. Never edit the golden file. */
 class CommandCompatibilityTest {
     @Test
     void everyRecordedCommandAndOptionExists(@TempDir Path folder) throws IOException {

@@ -14,11 +14,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.GatewayException;
 import turtlelab.common.client.RemoteMember;
+import turtlelab.common.fixture.RealComponents;
+import turtlelab.common.fixture.ServerProcess;
 import turtlelab.common.http.SimpleHttp;
-import turtlelab.etcdctl.fixture.EtcdProcess;
 import turtlelab.labctl.discovery.DiscoveryServer;
 import turtlelab.labctl.discovery.DiscoveryTokenStore;
 import turtlelab.labctl.fixture.LabctlRun;
@@ -29,12 +31,12 @@ import turtlelab.labctl.fixture.RecordingDriver;
  * discovery service.
  */
 final class EtcdJoinFixture implements AutoCloseable {
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(5);
 
     private final Path folder;
     private final int net;
     private final DiscoveryServer service;
-    private final Map<String, EtcdProcess> running = new HashMap<>();
+    private final Map<String, ServerProcess> running = new HashMap<>();
     private final RecordingDriver driver = new RecordingDriver();
     final String url;
 
@@ -126,7 +128,7 @@ final class EtcdJoinFixture implements AutoCloseable {
     private void start(
             int number, List<String> before, List<String> flags, Map<String, String> environment) {
         var words = new ArrayList<>(before);
-        words.addAll(List.of("/usr/bin/etcd", "--enable-v2"));
+        words.addAll(List.of(RealComponents.etcd(), "--enable-v2"));
         words.addAll(flags);
         words.add("--listen-peer-urls=" + peer(number));
         words.add("--listen-client-urls=" + client(number));
@@ -134,7 +136,7 @@ final class EtcdJoinFixture implements AutoCloseable {
         words.add("--heartbeat-interval=50");
         words.add("--election-timeout=500");
         var log = folder.resolve("n" + number + ".log");
-        running.put("n" + number, EtcdProcess.run(words, environment, log, host(number)));
+        running.put("n" + number, ServerProcess.start(log, environment, words));
     }
 
     void kill(int number) {
@@ -152,8 +154,7 @@ final class EtcdJoinFixture implements AutoCloseable {
 
     void awaitHealthy(int... numbers) throws InterruptedException {
         for (int number : numbers) {
-            var etcd = running.get("n" + number);
-            assertThat(etcd.isHealthyWithin(60)).as("n%d: %s", number, etcd.output()).isTrue();
+            running.get("n" + number).awaitHealthy(client(number));
         }
     }
 
@@ -190,7 +191,7 @@ final class EtcdJoinFixture implements AutoCloseable {
     /** Adds a learner by hand; etcd refuses until all members have been connected for 5 s. */
     void add(int number) throws InterruptedException {
         boolean added =
-                Deadline.in(Duration.ofSeconds(30), Clock.SYSTEM)
+                Deadline.in(TestTimeouts.ofSeconds(30), Clock.SYSTEM)
                         .await(Duration.ofMillis(300), () -> adds(number));
         assertThat(added).isTrue();
     }
@@ -208,7 +209,7 @@ final class EtcdJoinFixture implements AutoCloseable {
     void awaitVoters(int count) throws Exception {
         var last = new AtomicReference<List<RemoteMember>>(List.of());
         boolean reached =
-                Deadline.in(Duration.ofSeconds(30), Clock.SYSTEM)
+                Deadline.in(TestTimeouts.ofSeconds(30), Clock.SYSTEM)
                         .await(Duration.ofMillis(100), () -> votersAre(count, last));
         assertThat(reached).as("%d voters: %s", count, last.get()).isTrue();
     }
@@ -225,7 +226,7 @@ final class EtcdJoinFixture implements AutoCloseable {
 
     @Override
     public void close() {
-        running.values().forEach(EtcdProcess::close);
+        running.values().forEach(ServerProcess::close);
         service.close();
         driver.close();
     }

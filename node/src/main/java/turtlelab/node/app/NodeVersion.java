@@ -10,7 +10,7 @@ final class NodeVersion {
 
     private NodeVersion() {}
 
-    /** The turtled version from the jar's manifest. */
+    /** The version and commit of turtled, as in {@code 0.2.0+1a2b3c4d}. */
     static String own() {
         var version = NodeVersion.class.getPackage().getImplementationVersion();
         return version == null ? UNPACKED : version;

@@ -6,12 +6,12 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.app.flags.ConfigException;
 import turtlelab.node.app.flags.FlagParser;
 import turtlelab.node.app.flags.FlagSettings;
@@ -165,7 +165,7 @@ public final class TestNode implements AutoCloseable {
 
     private HttpRequest.Builder request(String path) {
         return HttpRequest.newBuilder(URI.create("http://" + host + ":2379" + path))
-                .timeout(Duration.ofSeconds(30));
+                .timeout(TestTimeouts.ofSeconds(30));
     }
 
     private static HttpResponse<String> send(HttpRequest.Builder request)

@@ -26,6 +26,16 @@ final class TextRules {
     private static final Pattern LAB_ADDRESS =
             Pattern.compile("\\b(?:10\\.0\\.0|10\\.10\\.10|192\\.168\\.56)\\.\\d");
 
+    /** A wait of five seconds or more, whose length is a literal. */
+    private static final Pattern UNSCALED_TIMEOUT =
+            Pattern.compile(
+                    String.join(
+                            "|",
+                            "\\b(?:[5-9]|\\d\\d+), TimeUnit\\.SECONDS",
+                            "\\d, TimeUnit\\.MINUTES",
+                            "setSoTimeout\\([\\d_]{5,}",
+                            "Deadline\\.in\\(Duration\\.of[SM]\\w+\\(\\d+\\), Clock\\.SYSTEM"));
+
     private TextRules() {}
 
     static List<RuleViolation> shortFile(SourceFile source) {
@@ -57,6 +67,13 @@ final class TextRules {
                 code,
                 source.isTest() ? NOT_INJECTED_IN_TESTS : NOT_INJECTED,
                 "not handed in");
+    }
+
+    /** Tests obey {@code -Dlab.timeoutFactor}. */
+    static List<RuleViolation> scaledTimeouts(SourceFile source) {
+        if (!source.isJava() || !source.isTest() || source.has("example")) return List.of();
+        var code = JavaText.codeOf(source.text());
+        return matches(source, code, UNSCALED_TIMEOUT, "use TestTimeouts");
     }
 
     static List<RuleViolation> noLeftovers(SourceFile source) {

@@ -41,6 +41,11 @@ class TidyTest {
     }
 
     @Test
+    void timeoutsOfTestsObeyTheFactor() {
+        assertNoViolations(TextRules::scaledTimeouts);
+    }
+
+    @Test
     void threadsThatMayReadTheStoreAreNeverInterrupted() {
         assertNoViolations(InterruptRule::check);
     }

@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.fail;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
+import turtlelab.common.base.TestTimeouts;
 
 /** A polling wait, with a timeout, for the effects of other threads and nodes. */
 public final class Eventually {
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(120);
     private static final long FIRST_STEP_NANOS = 10_000_000;
 
     /** The backoff limit: on a busy machine, frequent polling itself causes the delay. */

@@ -13,7 +13,7 @@ import turtlelab.api.MaintenanceProto;
 import turtlelab.api.WatchProto;
 
 /** The protobuf descriptors of the v3 API's calls. */
-final class EtcdDescriptors {
+public final class EtcdDescriptors {
     private static final List<FileDescriptor> FILES =
             List.of(
                     KvProto.getDescriptor(),
@@ -26,6 +26,15 @@ final class EtcdDescriptors {
                     ElectionProto.getDescriptor());
 
     private EtcdDescriptors() {}
+
+    /** The short names of all calls. */
+    public static List<String> calls() {
+        return FILES.stream()
+                .flatMap(file -> file.getServices().stream())
+                .flatMap(service -> service.getMethods().stream())
+                .map(method -> method.getService().getName() + "/" + method.getName())
+                .toList();
+    }
 
     /**
      * A call.

@@ -5,10 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.fixture.RealComponents;
 
 /** The distribution's etcdctl, unmodified, against one server. */
 public record OracleEtcdctl(String url) {
-    private static final int SECONDS = 60;
+    private static final int SECONDS = TestTimeouts.seconds(60);
 
     /** The default timeouts of two and five seconds are too short on a loaded machine. */
     private static final List<String> TIMEOUT_FLAGS =
@@ -18,7 +20,7 @@ public record OracleEtcdctl(String url) {
 
     /** Returns stdout, stderr and any non-zero exit code. */
     public String run(String args, String input) throws Exception {
-        var command = new ArrayList<>(List.of("etcdctl", "--endpoints", url));
+        var command = new ArrayList<>(List.of(RealComponents.etcdctl(), "--endpoints", url));
         command.addAll(TIMEOUT_FLAGS);
         WORD.matcher(args)
                 .results()

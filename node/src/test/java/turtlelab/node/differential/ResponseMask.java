@@ -30,7 +30,7 @@ final class ResponseMask {
                     Rule.of("(\"?hash\"?: ?)\\d+", "$1<hash>"),
                     Rule.of("(\\b(?:ID|lease): )(?!10276657743932975437)\\d{15,20}", "$1<new>"),
                     Rule.of("(\"turtled\":\")[^\"]+", "$1<version>"),
-                    // Versions, and the fields of etcd 3.6, which CurrentEtcdTest checks.
+                    // Versions, and the fields of etcd 3.6, which CurrentEtcdIT checks.
                     Rule.of("\"3\\.[45]\\.\\d+\"", "\"<etcd>\""),
                     Rule.of(
                             ",\"(storage|storageVersion|dbSizeQuota|hash_revision)\":\"[^\"]*\"",
@@ -43,8 +43,8 @@ final class ResponseMask {
                     Rule.of("remaining\\(\\d+s\\)", "remaining(<left>)"),
                     Rule.of("took = \\S+", "took = <time>"),
                     // Listen addresses.
-                    Rule.of("http://127\\.6\\.\\d\\.\\d+:\\d+", "<url>"),
-                    Rule.of("127\\.6\\.\\d\\.\\d+:\\d+", "<address>"));
+                    Rule.of("http://127\\.(?:8\\.253|9\\.1)\\.\\d+:\\d+", "<url>"),
+                    Rule.of("127\\.(?:8\\.253|9\\.1)\\.\\d+:\\d+", "<address>"));
 
     /** Members are sorted by ID, and new IDs are random. */
     private static final Pattern MEMBERS = Pattern.compile("(?:members \\{ [^}]*} )+");

@@ -15,10 +15,11 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import turtlelab.common.base.TestTimeouts;
 
 /** A gRPC client that uses protobuf's text format. */
 public final class ScriptGrpcClient implements AutoCloseable {
-    private static final int SECONDS = 20;
+    private static final int SECONDS = TestTimeouts.seconds(20);
     private static final int MAX_RESPONSE_BYTES = 16 << 20;
 
     private final ManagedChannel channel;
@@ -69,7 +70,7 @@ public final class ScriptGrpcClient implements AutoCloseable {
             call.sendMessage(request.build());
         }
 
-        void halfClose() {
+        public void halfClose() {
             call.halfClose();
         }
 
@@ -85,10 +86,10 @@ public final class ScriptGrpcClient implements AutoCloseable {
 
         private String rest() throws InterruptedException {
             var rest = new StringBuilder();
-            var response = next(SECONDS * 1000);
+            var response = next(SECONDS * 1000L);
             while (response != null && !response.equals("OK")) {
                 rest.append(rest.isEmpty() ? "" : "\n").append(response);
-                response = last(response) ? "OK" : next(SECONDS * 1000);
+                response = last(response) ? "OK" : next(SECONDS * 1000L);
             }
             if (response == null) {
                 cancel();

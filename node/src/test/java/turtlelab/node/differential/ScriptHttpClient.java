@@ -15,10 +15,11 @@ import java.time.Duration;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import turtlelab.common.base.TestTimeouts;
 
 /** An HTTP client for the JSON gateway and the rest of the client port. */
 final class ScriptHttpClient implements AutoCloseable {
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(20);
 
     private final HttpClient http =
             HttpClient.newBuilder()

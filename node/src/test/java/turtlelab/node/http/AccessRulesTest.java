@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.grpc.RequestLimits;
 
 class AccessRulesTest {
@@ -71,7 +72,7 @@ class AccessRulesTest {
                 "%s %s HTTP/1.1\r\nHost: %s\r\n%sContent-Length: 0\r\nConnection: close\r\n\r\n"
                         .formatted(method, path, host, from);
         try (var socket = new Socket(port.address().getAddress(), port.address().getPort())) {
-            socket.setSoTimeout(15_000);
+            socket.setSoTimeout(TestTimeouts.millis(15_000));
             socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }

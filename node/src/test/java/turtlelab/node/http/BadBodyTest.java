@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.grpc.RequestLimits;
 
@@ -95,7 +96,7 @@ class BadBodyTest {
 
     private Socket client(String request) throws IOException {
         var socket = new Socket(port.address().getAddress(), port.address().getPort());
-        socket.setSoTimeout(15_000);
+        socket.setSoTimeout(TestTimeouts.millis(15_000));
         socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
         return socket;
     }

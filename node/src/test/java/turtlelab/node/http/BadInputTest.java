@@ -29,11 +29,12 @@ import turtlelab.api.WatchCreateRequest;
 import turtlelab.api.WatchGrpc;
 import turtlelab.api.WatchRequest;
 import turtlelab.api.WatchResponse;
+import turtlelab.common.base.TestTimeouts;
 
 /**
  * Requests that no sane client sends get a clear answer, and the node goes on. Too many operations
  * and too large requests are in {@link GrpcErrorsTest}; 10,000 watches on one stream and a client
- * that never reads in {@code StreamPressureTest}.
+ * that never reads in {@code StreamPressureIT}.
  */
 class BadInputTest {
     private static final ByteString A = ByteString.copyFromUtf8("a");
@@ -52,7 +53,7 @@ class BadInputTest {
     @AfterEach
     void itStillServes() throws Exception {
         assertThat(kv().range(range().build()).getCount()).isEqualTo(1);
-        channel.shutdownNow().awaitTermination(20, TimeUnit.SECONDS);
+        channel.shutdownNow().awaitTermination(TestTimeouts.seconds(20), TimeUnit.SECONDS);
         port.close();
     }
 
@@ -170,7 +171,7 @@ class BadInputTest {
 
     private static WatchResponse next(LinkedBlockingQueue<WatchResponse> responses)
             throws InterruptedException {
-        var answer = responses.poll(20, TimeUnit.SECONDS);
+        var answer = responses.poll(TestTimeouts.seconds(20), TimeUnit.SECONDS);
         assertThat(answer).as("an answer within twenty seconds").isNotNull();
         return answer;
     }
@@ -183,7 +184,8 @@ class BadInputTest {
     }
 
     private KVGrpc.KVBlockingStub kv() {
-        return KVGrpc.newBlockingStub(channel).withDeadlineAfter(20, TimeUnit.SECONDS);
+        return KVGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(TestTimeouts.seconds(20), TimeUnit.SECONDS);
     }
 
     private static RangeRequest.Builder range() {

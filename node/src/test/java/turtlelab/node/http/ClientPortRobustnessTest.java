@@ -15,11 +15,12 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import turtlelab.common.base.TestTimeouts;
 
 /** Tests that misbehaving clients and heavy load do not affect other clients. */
 class ClientPortRobustnessTest {
     private static final byte[] PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII);
-    private static final int WAIT_MILLIS = 20_000;
+    private static final int WAIT_MILLIS = TestTimeouts.millis(20_000);
 
     private TestPort port;
 

@@ -38,6 +38,7 @@ import turtlelab.api.RangeRequest;
 import turtlelab.api.RequestOp;
 import turtlelab.api.StatusRequest;
 import turtlelab.api.TxnRequest;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.consensus.ChangeRefusal;
 import turtlelab.node.member.MemberService.Response;
 import turtlelab.node.replica.Outcome;
@@ -63,7 +64,7 @@ class GrpcErrorsTest {
 
     @AfterEach
     void close() throws Exception {
-        channel.shutdownNow().awaitTermination(20, TimeUnit.SECONDS);
+        channel.shutdownNow().awaitTermination(TestTimeouts.seconds(20), TimeUnit.SECONDS);
         port.close();
     }
 
@@ -305,7 +306,8 @@ class GrpcErrorsTest {
     }
 
     private KVGrpc.KVBlockingStub kv() {
-        return KVGrpc.newBlockingStub(channel).withDeadlineAfter(20, TimeUnit.SECONDS);
+        return KVGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(TestTimeouts.seconds(20), TimeUnit.SECONDS);
     }
 
     private static void assertRefused(String code, String text, Runnable call) {

@@ -19,6 +19,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import turtlelab.common.base.TestTimeouts;
 
 /** An unmodified client of etcd's Java library that waits for locks and elections. */
 class JetcdLockTest {
@@ -93,14 +94,14 @@ class JetcdLockTest {
         elections.observe(bytes("l"), listener(seen));
         var first = wait(elections.campaign(bytes("l"), lease(), bytes("one"))).getLeader();
         var second = elections.campaign(bytes("l"), lease(), bytes("two"));
-        assertThat(seen.poll(10, TimeUnit.SECONDS)).isEqualTo("one");
+        assertThat(seen.poll(TestTimeouts.seconds(10), TimeUnit.SECONDS)).isEqualTo("one");
         wait(elections.proclaim(first, bytes("uno")));
-        assertThat(seen.poll(10, TimeUnit.SECONDS)).isEqualTo("uno");
+        assertThat(seen.poll(TestTimeouts.seconds(10), TimeUnit.SECONDS)).isEqualTo("uno");
         eventuallyQueued(2);
         assertThat(second).isNotDone();
         wait(elections.resign(first));
         wait(second);
-        assertThat(seen.poll(10, TimeUnit.SECONDS)).isEqualTo("two");
+        assertThat(seen.poll(TestTimeouts.seconds(10), TimeUnit.SECONDS)).isEqualTo("two");
         assertThat(wait(elections.leader(bytes("l"))).getKv().getValue()).isEqualTo(bytes("two"));
     }
 
@@ -139,7 +140,7 @@ class JetcdLockTest {
     }
 
     private static <T> T wait(CompletableFuture<T> future) throws Exception {
-        return future.get(20, TimeUnit.SECONDS);
+        return future.get(TestTimeouts.seconds(20), TimeUnit.SECONDS);
     }
 
     private static ByteSequence bytes(String text) {

@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import turtlelab.common.base.TestTimeouts;
 
 /** An unmodified client of etcd's Java library. */
 class JetcdTest {
@@ -152,7 +153,7 @@ class JetcdTest {
     }
 
     private static <T> T wait(CompletableFuture<T> future) throws Exception {
-        return future.get(20, TimeUnit.SECONDS);
+        return future.get(TestTimeouts.seconds(20), TimeUnit.SECONDS);
     }
 
     private static ByteSequence bytes(String text) {

@@ -24,6 +24,7 @@ import turtlelab.api.MemberAddRequest;
 import turtlelab.api.MoveLeaderRequest;
 import turtlelab.api.PutRequest;
 import turtlelab.api.RangeRequest;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.MembershipChange;
 import turtlelab.node.consensus.RaftRefusal;
@@ -52,7 +53,7 @@ class OutcomeErrorsTest {
 
     @AfterEach
     void close() throws Exception {
-        channel.shutdownNow().awaitTermination(20, TimeUnit.SECONDS);
+        channel.shutdownNow().awaitTermination(TestTimeouts.seconds(20), TimeUnit.SECONDS);
         port.close();
     }
 
@@ -97,7 +98,9 @@ class OutcomeErrorsTest {
 
     @Test
     void aLeaseIsRefusedWithItsReason() {
-        var leases = LeaseGrpc.newBlockingStub(channel).withDeadlineAfter(20, TimeUnit.SECONDS);
+        var leases =
+                LeaseGrpc.newBlockingStub(channel)
+                        .withDeadlineAfter(TestTimeouts.seconds(20), TimeUnit.SECONDS);
         var seven = LeaseGrantRequest.newBuilder().setID(7).setTTL(60).build();
         assertThat(leases.leaseGrant(seven).getID()).isEqualTo(7);
         assertRefused(
@@ -148,7 +151,8 @@ class OutcomeErrorsTest {
     }
 
     private KVGrpc.KVBlockingStub kv() {
-        return KVGrpc.newBlockingStub(channel).withDeadlineAfter(20, TimeUnit.SECONDS);
+        return KVGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(TestTimeouts.seconds(20), TimeUnit.SECONDS);
     }
 
     private static void assertRefused(String code, String text, Runnable call) {

@@ -8,6 +8,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import turtlelab.common.base.TestTimeouts;
 
 /** One HTTP exchange, as a client sees it. */
 record TestHttpResponse(HttpResponse<String> response) {
@@ -25,7 +26,7 @@ record TestHttpResponse(HttpResponse<String> response) {
             throws IOException, InterruptedException {
         var request =
                 HttpRequest.newBuilder(URI.create(url))
-                        .timeout(Duration.ofSeconds(20))
+                        .timeout(TestTimeouts.ofSeconds(20))
                         .method(
                                 method,
                                 body.isEmpty()

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.tls.AcceptedConnection;
 
@@ -28,7 +29,7 @@ class ConnectionMuxTest {
     private static final String HOST = "127.7.0.12";
     private static final byte[] MAGIC = "MAGIC\n".getBytes(US_ASCII);
     private static final String GET = "GET /hello HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n";
-    private static final int WAIT_MILLIS = 20_000;
+    private static final int WAIT_MILLIS = TestTimeouts.millis(20_000);
 
     private final LinkedBlockingQueue<String> received = new LinkedBlockingQueue<>();
     private ConnectionMux mux;
@@ -118,7 +119,7 @@ class ConnectionMuxTest {
                 sockets.add(socket);
                 Thread.ofVirtual().start(() -> sendLargeHeaders(socket, cut));
             }
-            assertThat(cut.await(20, TimeUnit.SECONDS)).isTrue();
+            assertThat(cut.await(TestTimeouts.seconds(20), TimeUnit.SECONDS)).isTrue();
             assertThat(exchange("GET /hello HTTP/1.0\r\n\r\n")).contains(" 200 ");
         } finally {
             for (var socket : sockets) {
@@ -129,7 +130,7 @@ class ConnectionMuxTest {
 
     private static void sendLargeHeaders(Socket socket, CountDownLatch cut) {
         try {
-            socket.setSoTimeout(30_000);
+            socket.setSoTimeout(TestTimeouts.millis(30_000));
             socket.getOutputStream().write(LARGE_HEADERS.getBytes(US_ASCII));
             socket.getInputStream().readAllBytes();
             cut.countDown();

@@ -9,11 +9,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import turtlelab.common.base.ThoroughMode;
+import turtlelab.common.fixture.LongTags;
 
 /** Tests that each mutation is detected by its test, which passes without the mutation. */
 class MutationsTest {
@@ -49,8 +50,8 @@ class MutationsTest {
 
     @ParameterizedTest
     @MethodSource("bugs")
+    @Tag(LongTags.MUTATION)
     void isDetected(SourceMutation bug) throws Exception {
-        ThoroughMode.only("it tests the tests");
         var detector = bug.detector();
         if (!detector.isLongRunning() && BASELINE_CHECKED.add(detector.method())) {
             var nothing = Files.createDirectory(folder.resolve("nothing"));

@@ -71,6 +71,14 @@ final class StateMutations {
                                     "replica.CommitSchedulerTest#"
                                             + "aFailedSyncIsFatalForAnyCaller")),
                     new SourceMutation(
+                            "a read-only transaction skips ReadIndex",
+                            "grpc/KvCalls.java",
+                            "TxnRequestChecks.isSerializable(request),",
+                            "true,",
+                            MutationDetector.test(
+                                    "app.robustness.IsolatedReadsIT#"
+                                            + "aMemberThatIsCutOffServesOnlyLocalReads")),
+                    new SourceMutation(
                             "proposal IDs repeat after a restart",
                             "replica/Proposer.java",
                             "new AtomicLong(time.now().toEpochMilli() << 20)",

@@ -3,10 +3,10 @@ package turtlelab.node.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 import static turtlelab.node.base.Eventually.eventually;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.RaftRole;
@@ -40,7 +40,7 @@ class LeaderTrackerTest {
                     }
                     heard.add(change);
                 });
-        assertThat(engine.join(Duration.ofSeconds(10))).isTrue();
+        assertThat(engine.join(TestTimeouts.ofSeconds(10))).isTrue();
         assertThat(heard).containsExactly(FOLLOWS, LEADS);
     }
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.ClusterId;
 import turtlelab.node.base.MemberId;
@@ -385,6 +386,6 @@ class LocalReplicaTest {
     }
 
     private static <T> T await(CompletableFuture<T> future) {
-        return future.orTimeout(20, TimeUnit.SECONDS).join();
+        return future.orTimeout(TestTimeouts.seconds(20), TimeUnit.SECONDS).join();
     }
 }

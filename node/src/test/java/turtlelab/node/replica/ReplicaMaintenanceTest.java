@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.ClusterId;
 import turtlelab.node.base.MemberId;
@@ -182,6 +183,6 @@ class ReplicaMaintenanceTest {
     }
 
     private static <T> T await(CompletableFuture<T> future) {
-        return future.orTimeout(20, TimeUnit.SECONDS).join();
+        return future.orTimeout(TestTimeouts.seconds(20), TimeUnit.SECONDS).join();
     }
 }

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import turtlelab.common.base.ThoroughMode;
+import turtlelab.common.fixture.ThoroughMode;
 import turtlelab.node.sim.check.FaultCoverage;
 import turtlelab.node.sim.check.FaultCoverage.Fact;
 

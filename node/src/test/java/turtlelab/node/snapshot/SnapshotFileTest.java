@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import turtlelab.common.base.ThoroughMode;
+import turtlelab.common.fixture.ThoroughMode;
 import turtlelab.node.auth.PasswordHasher;
 import turtlelab.node.state.ReplicatedState;
 import turtlelab.node.storage.StateSnapshotSink;

@@ -11,7 +11,7 @@ import org.h2.mvstore.MVStore;
 import org.h2.mvstore.MVStoreException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.common.base.ThoroughMode;
+import turtlelab.common.fixture.ThoroughMode;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.sim.disk.DiskFaultHook;
 import turtlelab.node.sim.disk.SimulatedFolder;

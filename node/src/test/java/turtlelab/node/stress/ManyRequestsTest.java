@@ -24,6 +24,7 @@ import turtlelab.api.WatchCreateRequest;
 import turtlelab.api.WatchGrpc;
 import turtlelab.api.WatchRequest;
 import turtlelab.api.WatchResponse;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.grpc.RequestLimits;
 import turtlelab.node.http.TestPort;
 
@@ -43,7 +44,7 @@ class ManyRequestsTest {
 
     @AfterEach
     void close() throws Exception {
-        channel.shutdownNow().awaitTermination(20, TimeUnit.SECONDS);
+        channel.shutdownNow().awaitTermination(TestTimeouts.seconds(20), TimeUnit.SECONDS);
         port.close();
     }
 
@@ -55,7 +56,11 @@ class ManyRequestsTest {
             puts.add(put("k" + i, LARGE));
         }
         for (var put : puts) {
-            assertThat(put.get(20, TimeUnit.SECONDS).getHeader().getRevision()).isPositive();
+            assertThat(
+                            put.get(TestTimeouts.seconds(20), TimeUnit.SECONDS)
+                                    .getHeader()
+                                    .getRevision())
+                    .isPositive();
         }
         var last = KVGrpc.newBlockingStub(channel).range(range("k99"));
         assertThat(last.getKvs(0).getValue().size()).isEqualTo(LARGE);
@@ -66,18 +71,23 @@ class ManyRequestsTest {
         open(Duration.ofMinutes(1));
         var held = List.of(held(), held());
         var large = put("large", LARGE);
-        assertThat(put("small", 1).get(20, TimeUnit.SECONDS).getHeader().getRevision())
+        assertThat(
+                        put("small", 1)
+                                .get(TestTimeouts.seconds(20), TimeUnit.SECONDS)
+                                .getHeader()
+                                .getRevision())
                 .isPositive();
         assertThat(large.isDone()).isFalse();
         held.getFirst().complete(null);
-        assertThat(large.get(20, TimeUnit.SECONDS).getHeader().getRevision()).isPositive();
+        assertThat(large.get(TestTimeouts.seconds(20), TimeUnit.SECONDS).getHeader().getRevision())
+                .isPositive();
     }
 
     @Test
     void aRequestThatTimesOutWaitingGetsTheReasonAndIsNotApplied() throws Exception {
         open(Duration.ofMillis(50));
         var held = List.of(held(), held());
-        assertThatThrownBy(() -> put("k", LARGE).get(20, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> put("k", LARGE).get(TestTimeouts.seconds(20), TimeUnit.SECONDS))
                 .isInstanceOf(ExecutionException.class)
                 .hasMessageEndingWith(OVERLOAD);
         var all = KVGrpc.newBlockingStub(channel).range(range("k"));
@@ -94,7 +104,8 @@ class ManyRequestsTest {
         }
         var last = put("last", LARGE);
         held.getFirst().complete(null);
-        assertThat(last.get(20, TimeUnit.SECONDS).getHeader().getRevision()).isPositive();
+        assertThat(last.get(TestTimeouts.seconds(20), TimeUnit.SECONDS).getHeader().getRevision())
+                .isPositive();
     }
 
     /** An open call that holds a large request until the returned future is completed. */
@@ -104,7 +115,7 @@ class ManyRequestsTest {
         var requests = WatchGrpc.newStub(channel).watch(new Responses(created));
         var large = WatchCreateRequest.newBuilder().setKey(utf8("w".repeat(LARGE)));
         requests.onNext(WatchRequest.newBuilder().setCreateRequest(large).build());
-        assertThat(created.get(20, TimeUnit.SECONDS).getCreated()).isTrue();
+        assertThat(created.get(TestTimeouts.seconds(20), TimeUnit.SECONDS).getCreated()).isTrue();
         var _ = end.thenRun(() -> requests.onError(new IllegalStateException("enough")));
         return end;
     }

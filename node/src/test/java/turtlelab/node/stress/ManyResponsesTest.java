@@ -27,6 +27,7 @@ import turtlelab.api.KVGrpc;
 import turtlelab.api.PutRequest;
 import turtlelab.api.RangeRequest;
 import turtlelab.api.RangeResponse;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.grpc.RequestLimits;
 import turtlelab.node.http.TestPort;
 
@@ -57,7 +58,7 @@ class ManyResponsesTest {
 
     @AfterEach
     void close() throws Exception {
-        channel.shutdownNow().awaitTermination(20, TimeUnit.SECONDS);
+        channel.shutdownNow().awaitTermination(TestTimeouts.seconds(20), TimeUnit.SECONDS);
         port.close();
     }
 
@@ -97,10 +98,19 @@ class ManyResponsesTest {
         assertThat(read(range("small")).get().getKvsCount()).isOne();
         assertThat(third.isDone()).isFalse();
         first.cancel();
-        assertThat(third.get(20, TimeUnit.SECONDS).getKvs(0).getValue().size()).isEqualTo(LARGE);
+        assertThat(
+                        third.get(TestTimeouts.seconds(20), TimeUnit.SECONDS)
+                                .getKvs(0)
+                                .getValue()
+                                .size())
+                .isEqualTo(LARGE);
         second.cancel();
         for (int i = 0; i < 5; i++) { // A sent response holds no memory.
-            assertThat(read(range("k")).get(20, TimeUnit.SECONDS).getKvsCount()).isOne();
+            assertThat(
+                            read(range("k"))
+                                    .get(TestTimeouts.seconds(20), TimeUnit.SECONDS)
+                                    .getKvsCount())
+                    .isOne();
         }
     }
 
@@ -214,11 +224,11 @@ class ManyResponsesTest {
 
         /** Whether the call got a response rather than an error. */
         boolean awaitHeaders() {
-            return begun.orTimeout(20, TimeUnit.SECONDS).join();
+            return begun.orTimeout(TestTimeouts.seconds(20), TimeUnit.SECONDS).join();
         }
 
         Status end() {
-            return ended.orTimeout(20, TimeUnit.SECONDS).join();
+            return ended.orTimeout(TestTimeouts.seconds(20), TimeUnit.SECONDS).join();
         }
 
         boolean isOver() {

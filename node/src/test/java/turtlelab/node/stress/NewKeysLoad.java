@@ -14,6 +14,7 @@ import turtlelab.api.PutRequest;
 import turtlelab.api.RangeRequest;
 import turtlelab.api.RequestOp;
 import turtlelab.api.TxnRequest;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.base.TimeSource;
 
 /** A load that creates keys, a hundred at a time, until the node rejects them. */
@@ -37,13 +38,15 @@ public final class NewKeysLoad implements StressLoad {
         for (var writer : writers) {
             writer.join();
         }
-        channel.shutdownNow().awaitTermination(60, TimeUnit.SECONDS);
+        channel.shutdownNow().awaitTermination(TestTimeouts.seconds(60), TimeUnit.SECONDS);
     }
 
     private void write(ManagedChannel channel, long deadline) {
         try {
             while (!TimeSource.SYSTEM.isPast(deadline)) {
-                var kv = KVGrpc.newBlockingStub(channel).withDeadlineAfter(60, TimeUnit.SECONDS);
+                var kv =
+                        KVGrpc.newBlockingStub(channel)
+                                .withDeadlineAfter(TestTimeouts.seconds(60), TimeUnit.SECONDS);
                 var _ = kv.txn(hundred(next.getAndAdd(AT_ONCE)));
                 acknowledged.addAndGet(AT_ONCE);
             }

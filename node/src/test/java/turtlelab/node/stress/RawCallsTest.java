@@ -27,6 +27,7 @@ import turtlelab.api.KVGrpc;
 import turtlelab.api.TxnRequest;
 import turtlelab.api.TxnResponse;
 import turtlelab.api.WatchGrpc;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.http.TestPort;
 
 /** Tests messages that no client library would send. */
@@ -45,7 +46,7 @@ class RawCallsTest {
 
     @AfterAll
     void close() throws Exception {
-        channel.shutdownNow().awaitTermination(20, TimeUnit.SECONDS);
+        channel.shutdownNow().awaitTermination(TestTimeouts.seconds(20), TimeUnit.SECONDS);
         port.close();
     }
 
@@ -87,7 +88,7 @@ class RawCallsTest {
         return ClientCalls.blockingUnaryCall(
                 channel,
                 KVGrpc.getTxnMethod().toBuilder(new RawBytes(), answers).build(),
-                CallOptions.DEFAULT.withDeadlineAfter(20, TimeUnit.SECONDS),
+                CallOptions.DEFAULT.withDeadlineAfter(TestTimeouts.seconds(20), TimeUnit.SECONDS),
                 message);
     }
 

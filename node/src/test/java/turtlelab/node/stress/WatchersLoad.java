@@ -17,6 +17,7 @@ import turtlelab.api.WatchCreateRequest;
 import turtlelab.api.WatchGrpc;
 import turtlelab.api.WatchRequest;
 import turtlelab.api.WatchResponse;
+import turtlelab.common.base.TestTimeouts;
 
 /** A load that opens watches on distinct keys over one stream until they are rejected. */
 public final class WatchersLoad implements StressLoad {
@@ -30,15 +31,15 @@ public final class WatchersLoad implements StressLoad {
         var channel = NettyChannelBuilder.forAddress(node).usePlaintext().build();
         var client = new Client();
         var _ = WatchGrpc.newStub(channel).watch(client);
-        if (!client.refused.await(time.toSeconds() + 60, TimeUnit.SECONDS)) {
+        if (!client.refused.await(time.toSeconds() + TestTimeouts.seconds(60), TimeUnit.SECONDS)) {
             refusals.add("neither refused nor served");
         }
         var put = PutRequest.newBuilder().setKey(KEY).setValue(KEY);
         var _ = KVGrpc.newBlockingStub(channel).put(put.build());
-        if (!client.told.await(60, TimeUnit.SECONDS)) {
+        if (!client.told.await(TestTimeouts.seconds(60), TimeUnit.SECONDS)) {
             refusals.add("the first watch heard nothing");
         }
-        channel.shutdownNow().awaitTermination(60, TimeUnit.SECONDS);
+        channel.shutdownNow().awaitTermination(TestTimeouts.seconds(60), TimeUnit.SECONDS);
     }
 
     @Override

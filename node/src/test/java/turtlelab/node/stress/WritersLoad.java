@@ -19,11 +19,12 @@ import turtlelab.api.KVGrpc;
 import turtlelab.api.PutRequest;
 import turtlelab.api.PutResponse;
 import turtlelab.api.RangeRequest;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.base.TimeSource;
 
 /** A load of clients that each overwrite one key repeatedly, on their own connection. */
 public final class WritersLoad implements StressLoad {
-    private static final int TIMEOUT_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = TestTimeouts.seconds(60);
 
     private final int count;
     private final ByteString padding;

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import turtlelab.common.base.TestTimeouts;
 
 /** Tests that the sockets and the engine share one thread. */
 class PeerLoopTest {
@@ -34,7 +35,7 @@ class PeerLoopTest {
     void theEngineRunsWhereSocketsAreServed() throws Exception {
         var where = new CompletableFuture<String>();
         loop.start(() -> where.complete(Thread.currentThread().getName()));
-        assertThat(where.get(10, TimeUnit.SECONDS)).isEqualTo(onSockets());
+        assertThat(where.get(TestTimeouts.seconds(10), TimeUnit.SECONDS)).isEqualTo(onSockets());
     }
 
     @Test
@@ -81,7 +82,7 @@ class PeerLoopTest {
                     loop.sleep(LONG);
                     awake.countDown();
                 });
-        assertThat(awake.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(awake.await(TestTimeouts.seconds(10), TimeUnit.SECONDS)).isTrue();
     }
 
     private void wakeFromElsewhere() {
@@ -97,6 +98,6 @@ class PeerLoopTest {
     private String onSockets() throws Exception {
         return loop.sockets()
                 .submit(() -> Thread.currentThread().getName())
-                .get(10, TimeUnit.SECONDS);
+                .get(TestTimeouts.seconds(10), TimeUnit.SECONDS);
     }
 }

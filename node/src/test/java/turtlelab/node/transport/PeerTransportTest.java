@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.Membership;
 import turtlelab.node.consensus.Peer;
@@ -27,7 +28,7 @@ final class PeerTransportTest {
             assertThat(b.nextTerm()).isEqualTo(7);
             assertThat(a.nextTerm()).isEqualTo(8);
             eventually(() -> a.transport().activeFor(b.id()).isPresent());
-            assertThat(a.roundTrips.poll(5, TimeUnit.SECONDS)).isPositive();
+            assertThat(a.roundTrips.poll(TestTimeouts.seconds(5), TimeUnit.SECONDS)).isPositive();
         }
     }
 
@@ -93,8 +94,10 @@ final class PeerTransportTest {
             b.send(a.id(), 1);
             assertThat(a.nextTerm()).isEqualTo(1);
             a.transport().membershipChanged(membership(Set.of(b.id()), a.asPeer()));
-            assertThat(b.notices.poll(5, TimeUnit.SECONDS)).isEqualTo("unreachable 1");
-            assertThat(b.notices.poll(5, TimeUnit.SECONDS)).isEqualTo("removed");
+            assertThat(b.notices.poll(TestTimeouts.seconds(5), TimeUnit.SECONDS))
+                    .isEqualTo("unreachable 1");
+            assertThat(b.notices.poll(TestTimeouts.seconds(5), TimeUnit.SECONDS))
+                    .isEqualTo("removed");
             assertThat(a.transport().statuses()).isEmpty();
         }
     }
@@ -109,7 +112,8 @@ final class PeerTransportTest {
                 eventually(() -> a.transport().activeFor(b.id()).isPresent());
             }
             eventually(() -> !a.transport().statuses().getFirst().active());
-            assertThat(a.notices.poll(5, TimeUnit.SECONDS)).isEqualTo("unreachable 2");
+            assertThat(a.notices.poll(TestTimeouts.seconds(5), TimeUnit.SECONDS))
+                    .isEqualTo("unreachable 2");
             try (var b = TestPeer.open(1, 2, port)) {
                 eventually(() -> a.transport().activeFor(b.id()).isPresent());
                 a.send(b.id(), 9);

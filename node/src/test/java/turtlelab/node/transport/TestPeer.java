@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.base.ClusterId;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.base.TimeSource;
@@ -83,7 +84,7 @@ final class TestPeer implements PeerListener, AutoCloseable {
 
     /** The term of the next message that comes in; -1 when none comes within five seconds. */
     long nextTerm() throws InterruptedException {
-        var message = heard.poll(5, TimeUnit.SECONDS);
+        var message = heard.poll(TestTimeouts.seconds(5), TimeUnit.SECONDS);
         return message == null ? -1 : message.term();
     }
 
@@ -124,7 +125,7 @@ final class TestPeer implements PeerListener, AutoCloseable {
     @Override
     public void close() throws Exception {
         socket.close();
-        assertThat(acceptor.join(Duration.ofSeconds(5))).as("the port is free again").isTrue();
+        assertThat(acceptor.join(TestTimeouts.ofSeconds(5))).as("the port is free again").isTrue();
         transport.close();
     }
 }

@@ -17,9 +17,10 @@ import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.PTRRecord;
 import org.xbill.DNS.Section;
+import turtlelab.common.base.TestTimeouts;
 
 class PtrRecordsTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(60);
 
     @Test
     void everyPtrRecordOfAnAddressIsReturned() throws Exception {

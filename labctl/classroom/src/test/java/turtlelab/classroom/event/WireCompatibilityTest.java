@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import turtlelab.classroom.room.message.SeatMessage;
 import turtlelab.classroom.room.teacher.TeacherCommand;
 
-/** The event format and the room's routes of release 13f3e079. Never edit the golden file. */
+/** The event format and the room's routes of version 0.1.0. Never edit the golden file. */
 class WireCompatibilityTest {
     @Test
     void recordedEventsAreReadAndWrittenUnchanged() throws IOException {

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import turtlelab.classroom.journal.EventFeed;
 import turtlelab.classroom.web.PageServer;
+import turtlelab.common.base.TestTimeouts;
 
 /** Who may read, how many, and for how long. */
 class EventStreamsTest {
@@ -112,7 +113,7 @@ class EventStreamsTest {
                         });
         try (var server = ViewServer.start(ANY_PORT, eventStreams, hands, Duration.ofSeconds(2));
                 var _ = new RawPageRequest(server.address(), "GET", "/events").send()) {
-            assertThat(left.await(60, TimeUnit.SECONDS)).isTrue();
+            assertThat(left.await(TestTimeouts.seconds(60), TimeUnit.SECONDS)).isTrue();
         }
     }
 }

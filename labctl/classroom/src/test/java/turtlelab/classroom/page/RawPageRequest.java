@@ -10,10 +10,11 @@ import java.net.Socket;
 import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import turtlelab.common.base.TestTimeouts;
 
 /** A raw HTTP request to a test's server, since HTTP clients do not allow setting Host. */
 final class RawPageRequest {
-    private static final int TIMEOUT_MILLIS = 30_000;
+    private static final int TIMEOUT_MILLIS = TestTimeouts.millis(30_000);
 
     private final int port;
     private final String line;

@@ -22,6 +22,7 @@ import turtlelab.api.LeaseGrpc;
 import turtlelab.api.MaintenanceGrpc;
 import turtlelab.api.WatchGrpc;
 import turtlelab.api.WatchResponse;
+import turtlelab.common.base.TestTimeouts;
 
 /** A fake member that returns a fixed response to each call, with every field set. */
 final class FullResponseServer implements AutoCloseable {
@@ -123,6 +124,6 @@ final class FullResponseServer implements AutoCloseable {
 
     @Override
     public void close() throws InterruptedException {
-        server.shutdownNow().awaitTermination(5, TimeUnit.SECONDS);
+        server.shutdownNow().awaitTermination(TestTimeouts.seconds(5), TimeUnit.SECONDS);
     }
 }

@@ -24,6 +24,7 @@ import turtlelab.api.RangeRequest;
 import turtlelab.api.RangeResponse;
 import turtlelab.common.base.RecordingClock;
 import turtlelab.common.base.StdStreams;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.etcdctl.client.GrpcCluster;
 import turtlelab.etcdctl.client.GrpcTimeouts;
 import turtlelab.etcdctl.display.SimpleDisplay;
@@ -54,7 +55,7 @@ class EndpointHealthTest {
 
     @AfterEach
     void stop() throws InterruptedException {
-        server.shutdownNow().awaitTermination(5, TimeUnit.SECONDS);
+        server.shutdownNow().awaitTermination(TestTimeouts.seconds(5), TimeUnit.SECONDS);
     }
 
     private void health() throws InterruptedException {

@@ -6,7 +6,10 @@ import java.util.Objects;
 public final class LabctlVersion {
     private LabctlVersion() {}
 
-    /** The version in the jar's manifest; "development" when not running from a jar. */
+    /**
+     * The version and commit, as in {@code 0.2.0+1a2b3c4d}; "development" when not running from a
+     * jar.
+     */
     public static String get() {
         return Objects.requireNonNullElse(
                 LabctlVersion.class.getPackage().getImplementationVersion(), "development");

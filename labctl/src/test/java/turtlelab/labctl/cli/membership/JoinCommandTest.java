@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.common.base.Clock;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.http.SimpleHttp;
 import turtlelab.labctl.discovery.DiscoveryServer;
 import turtlelab.labctl.discovery.DiscoveryTokenStore;
@@ -22,7 +23,7 @@ import turtlelab.labctl.fixture.RecordingDriver;
 
 /** Where {@code labctl join} takes its settings from. */
 class JoinCommandTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(5);
 
     @TempDir Path folder;
     private final RecordingDriver driver = new RecordingDriver();

@@ -31,6 +31,7 @@ import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
 import turtlelab.common.base.RecordingClock;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.discovery.dns.DnsJavaResolver;
 import turtlelab.common.discovery.dns.DnsLookupException;
 import turtlelab.labctl.dns.DnsReadinessCheck;
@@ -118,7 +119,7 @@ class DnsServerTest {
         var wire = Message.newQuery(Record.newRecord(name, Type.A, DClass.IN)).toWire();
         try (var client = new Socket()) {
             client.connect(server.address());
-            client.setSoTimeout(5_000);
+            client.setSoTimeout(TestTimeouts.millis(5_000));
             var out = new DataOutputStream(client.getOutputStream());
             var in = new DataInputStream(client.getInputStream());
             out.writeShort(wire.length);

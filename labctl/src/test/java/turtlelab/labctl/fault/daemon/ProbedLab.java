@@ -15,6 +15,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.drivers.Drivers;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.labctl.fixture.TestLabs;
@@ -29,7 +30,7 @@ import turtlelab.labctl.render.ProgressReporter;
 /** A lab of three {@link LinkProbe}s on a real driver, with a real fault daemon. */
 final class ProbedLab implements AutoCloseable {
 
-    private static final Duration LIMIT = Duration.ofSeconds(40);
+    private static final Duration LIMIT = TestTimeouts.ofSeconds(40);
 
     final LiveLab live;
     private final List<Socket> sockets = new ArrayList<>();

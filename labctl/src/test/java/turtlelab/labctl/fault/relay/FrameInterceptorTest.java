@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.common.labclock.LabClock;
 
@@ -105,7 +106,7 @@ class FrameInterceptorTest {
 
     private void awaitArrived(byte[]... parts) throws InterruptedException {
         var expected = all(parts);
-        Deadline.in(Duration.ofSeconds(30), Clock.SYSTEM)
+        Deadline.in(TestTimeouts.ofSeconds(30), Clock.SYSTEM)
                 .await(Duration.ofMillis(2), () -> arrived.size() >= expected.length);
         assertThat(arrived.toByteArray()).isEqualTo(expected);
     }

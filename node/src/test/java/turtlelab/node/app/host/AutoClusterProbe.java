@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.GatewayException;
 import turtlelab.common.client.RemoteKeySpace;
@@ -15,7 +16,7 @@ import turtlelab.common.membership.auto.StoredKey;
 
 /** A test client that reads an automatic cluster's state from any of several client URLs. */
 record AutoClusterProbe(List<String> clients) {
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration REQUEST_TIMEOUT = TestTimeouts.ofSeconds(2);
 
     private GatewayCluster cluster() {
         return new GatewayCluster(clients, REQUEST_TIMEOUT);

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.app.NodeConfig;
 import turtlelab.node.app.auto.AutoClusterHost;
 import turtlelab.node.app.auto.ServerLauncher;
@@ -17,7 +18,7 @@ import turtlelab.node.base.TimeSource;
 /** A host of an automatic cluster in this JVM, on an address of its own and with short waits. */
 final class TestHost implements AutoCloseable {
     private static final int INTERRUPTS = 6;
-    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration STOP_TIMEOUT = TestTimeouts.ofSeconds(10);
 
     private final AutoClusterHost host;
     private final Thread thread;

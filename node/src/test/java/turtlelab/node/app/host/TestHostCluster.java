@@ -14,8 +14,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import turtlelab.common.fixture.ServerProcess;
 import turtlelab.common.membership.auto.AutoClusterKeys;
-import turtlelab.node.app.TurtledProcess;
 import turtlelab.node.app.auto.ServerLauncher;
 
 /** Hosts of one automatic cluster, on a network of their own: some in this JVM, some processes. */
@@ -24,7 +24,7 @@ final class TestHostCluster implements AutoCloseable {
     private final Path folder;
     private final int network;
     private final Map<Integer, TestHost> hosts = new TreeMap<>();
-    private final List<TurtledProcess> processes = new ArrayList<>();
+    private final List<ServerProcess> processes = new ArrayList<>();
 
     TestHostCluster(Path folder, int network) {
         this.folder = folder;
@@ -47,20 +47,20 @@ final class TestHostCluster implements AutoCloseable {
     }
 
     /** Starts {@code hN} as a process, so that it can be killed. */
-    TurtledProcess process(int number, String... more) throws IOException {
+    ServerProcess process(int number, String... more) throws IOException {
         var words = new ArrayList<>(TestHost.args(folder, network, number));
         words.addAll(List.of(more));
         var log = folder.resolve("h%d-%d.log".formatted(number, processes.size()));
-        var process = TurtledProcess.start(log, Map.of(), words);
+        var process = ServerProcess.startTurtled(log, Map.of(), words);
         processes.add(process);
         return process;
     }
 
     /** Starts a process on the addresses of {@code hN}, with another name and data dir. */
-    TurtledProcess conflictingProcess(int number) throws IOException {
+    ServerProcess conflictingProcess(int number) throws IOException {
         var words = new ArrayList<>(TestHost.args(folder.resolve("other"), network, number));
         words.add("--hostname=intruder");
-        var process = TurtledProcess.start(folder.resolve("intruder.log"), Map.of(), words);
+        var process = ServerProcess.startTurtled(folder.resolve("intruder.log"), Map.of(), words);
         processes.add(process);
         return process;
     }

@@ -11,14 +11,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import turtlelab.common.fixture.ServerProcess;
 import turtlelab.node.app.TestNode;
-import turtlelab.node.app.TurtledProcess;
 
 /** A cluster of {@code turtled} processes that tests can kill and pause. */
 final class ProcessCluster implements AutoCloseable {
     private final Path directory;
     private final List<TestNode> nodes = new ArrayList<>();
-    private final Map<Integer, TurtledProcess> processes = new TreeMap<>();
+    private final Map<Integer, ServerProcess> processes = new TreeMap<>();
 
     private ProcessCluster(Path directory) {
         this.directory = directory;
@@ -74,7 +74,7 @@ final class ProcessCluster implements AutoCloseable {
         }
     }
 
-    TurtledProcess process(int index) {
+    ServerProcess process(int index) {
         return processes.get(index);
     }
 
@@ -92,7 +92,7 @@ final class ProcessCluster implements AutoCloseable {
         var node = nodes.get(index);
         var list = nodes.stream().map(TestNode::entry).collect(Collectors.joining(","));
         var log = directory.resolve(node.name() + ".log");
-        processes.put(index, TurtledProcess.start(log, Map.of(), node.flags(list)));
+        processes.put(index, ServerProcess.startTurtled(log, Map.of(), node.flags(list)));
     }
 
     private void awaitHealth() {

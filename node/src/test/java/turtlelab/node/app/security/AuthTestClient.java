@@ -29,6 +29,7 @@ import java.util.Base64;
 import java.util.regex.Pattern;
 import javax.net.ssl.HttpsURLConnection;
 import turtlelab.common.base.Json;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.http.SimpleHttp;
 import turtlelab.common.tls.Tls;
 
@@ -40,7 +41,7 @@ record AuthTestClient(String url, Tls tls, String token) {
     static final String DENIED = "etcdserver: permission denied";
     static final String NO_USER = "etcdserver: user name is empty";
     static final String INVALID = "etcdserver: invalid auth token";
-    static final Duration TIMEOUT = Duration.ofSeconds(60);
+    static final Duration TIMEOUT = TestTimeouts.ofSeconds(60);
 
     static String json(String text) {
         return Pattern.compile("<([^>]*)>")

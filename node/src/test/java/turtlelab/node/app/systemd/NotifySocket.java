@@ -13,11 +13,12 @@ import java.lang.foreign.Linker;
 import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
+import turtlelab.common.base.TestTimeouts;
 
 /** A fake of systemd's notification socket: a bound Unix socket that receives datagrams. */
 public final class NotifySocket implements AutoCloseable {
     private static final int MAX_BYTES = 4096;
-    private static final long SECONDS_TO_WAIT = 30;
+    private static final long SECONDS_TO_WAIT = TestTimeouts.seconds(30);
 
     private final Arena arena = Arena.ofShared();
     private final int socket;

@@ -7,10 +7,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import turtlelab.common.base.TestTimeouts;
 
 class BackgroundTaskTest {
     private static final Duration LONG = Duration.ofHours(1);
-    private static final int LIMIT_SECONDS = 30;
+    private static final int LIMIT_SECONDS = TestTimeouts.seconds(30);
 
     @Test
     void closingCutsAPauseShort() throws Exception {

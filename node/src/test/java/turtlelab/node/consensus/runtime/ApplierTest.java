@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.EntryKind;
@@ -143,7 +144,8 @@ final class ApplierTest {
     }
 
     private void awaitDone() throws InterruptedException {
-        assertThat(done.poll(10, TimeUnit.SECONDS)).isInstanceOf(EngineEvent.Applied.class);
+        assertThat(done.poll(TestTimeouts.seconds(10), TimeUnit.SECONDS))
+                .isInstanceOf(EngineEvent.Applied.class);
     }
 
     /** A state machine that records the applying thread and has a configurable latency. */

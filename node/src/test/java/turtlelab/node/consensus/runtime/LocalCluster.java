@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.FatalHandler;
@@ -35,7 +36,7 @@ import turtlelab.node.consensus.wire.MessageCodec;
  * A cluster of threaded engines in one JVM. Messages pass through the codec; nodes can be isolated.
  */
 final class LocalCluster implements AutoCloseable {
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(20);
 
     private final Map<MemberId, Member> members = new TreeMap<>();
     private final Map<MemberId, RaftConsensus> running = new ConcurrentHashMap<>();

@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.HardState;
@@ -129,7 +130,8 @@ final class LogWriterTest {
 
     private void awaitDone(int reports) throws InterruptedException {
         for (int i = 0; i < reports; i++) {
-            assertThat(done.poll(10, TimeUnit.SECONDS)).isInstanceOf(EngineEvent.Persisted.class);
+            assertThat(done.poll(TestTimeouts.seconds(10), TimeUnit.SECONDS))
+                    .isInstanceOf(EngineEvent.Persisted.class);
         }
     }
 

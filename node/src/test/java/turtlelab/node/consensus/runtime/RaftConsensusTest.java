@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.Consensus;
@@ -47,7 +48,8 @@ final class RaftConsensusTest {
             propose(cluster, leader, "x");
             awaitCommands(cluster, 1);
             for (var id : cluster.ids()) {
-                long index = readIndex(cluster.node(id)).get(20, TimeUnit.SECONDS);
+                long index =
+                        readIndex(cluster.node(id)).get(TestTimeouts.seconds(20), TimeUnit.SECONDS);
                 assertThat(index).isGreaterThanOrEqualTo(5);
             }
         }
@@ -114,7 +116,7 @@ final class RaftConsensusTest {
             cluster.node(first).propose(change, Bytes.EMPTY, term - 1, refusals::add);
             cluster.node(first).propose(change, Bytes.EMPTY, term + 1, refusals::add);
             for (int i = 0; i < 2; i++) {
-                assertThat(refusals.poll(10, java.util.concurrent.TimeUnit.SECONDS))
+                assertThat(refusals.poll(TestTimeouts.seconds(10), TimeUnit.SECONDS))
                         .isEqualTo(RaftRefusal.NOT_LEADER);
             }
             assertThat(cluster.node(first).status().membership().contains(FOURTH)).isFalse();

@@ -10,10 +10,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import turtlelab.common.base.TestTimeouts;
 
 /** A v2 watch that records its events. */
 final class V2WatchRecorder implements AutoCloseable {
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(20);
 
     private final List<String> received = new CopyOnWriteArrayList<>();
     private final Stream<String> lines;

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.differential.ScriptStream;
 
 /**
@@ -14,7 +15,7 @@ import turtlelab.node.differential.ScriptStream;
 final class V3WatchRecorder implements AutoCloseable {
     private static final Pattern ID = Pattern.compile("watch_id: (-?\\d+)");
     private static final Pattern PROGRESS = Pattern.compile("\\{ header \\{[^}]*} watch_id: -1 }");
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(20);
 
     private final ScriptStream line;
 

@@ -12,6 +12,7 @@ import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import turtlelab.common.base.TestTimeouts;
 
 /**
  * A frame-level gRPC client that starts its call before the server's SETTINGS arrive, as Go clients
@@ -29,7 +30,7 @@ final class EagerHttp2Client implements AutoCloseable {
     private static final int INITIAL_WINDOW = 4;
     private static final int MAX_FRAME = 16_384;
     private static final int STREAM = 1;
-    private static final int TIMEOUT_MILLIS = 10_000;
+    private static final int TIMEOUT_MILLIS = TestTimeouts.millis(10_000);
 
     private final Socket socket = new Socket();
     private final DataInputStream in;

@@ -17,6 +17,7 @@ import turtlelab.api.CampaignRequest;
 import turtlelab.api.LeaderRequest;
 import turtlelab.api.LeaderResponse;
 import turtlelab.api.LockRequest;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.auth.AuthGuard;
@@ -71,10 +72,10 @@ class LockCancellationTest {
                         });
         var call = server.open(new Client<>(), new Metadata());
         call.request("who leads?");
-        assertThat(reading.await(1, TimeUnit.MINUTES)).isTrue();
+        assertThat(reading.await(TestTimeouts.seconds(60), TimeUnit.SECONDS)).isTrue();
         call.closed();
         gone.set(true);
-        assertThat(interrupted.get(1, TimeUnit.MINUTES)).isFalse();
+        assertThat(interrupted.get(TestTimeouts.seconds(60), TimeUnit.SECONDS)).isFalse();
     }
 
     @Test

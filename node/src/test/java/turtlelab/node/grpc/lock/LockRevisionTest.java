@@ -21,6 +21,7 @@ import turtlelab.api.ProclaimRequest;
 import turtlelab.api.ResignRequest;
 import turtlelab.api.ResponseHeader;
 import turtlelab.api.UnlockRequest;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.RpcResult;
@@ -142,7 +143,7 @@ class LockRevisionTest {
     }
 
     private static long revision(CompletableFuture<ResponseHeader> header) throws Exception {
-        return header.get(1, TimeUnit.MINUTES).getRevision();
+        return header.get(TestTimeouts.seconds(60), TimeUnit.SECONDS).getRevision();
     }
 
     private static <A> A responseOf(CompletableFuture<RpcResult<A>> reply) {

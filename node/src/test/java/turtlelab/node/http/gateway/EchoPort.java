@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.base.Closer;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.grpc.KeepalivePolicy;
@@ -23,7 +24,7 @@ import turtlelab.node.replica.ThrowingHandler;
 final class EchoPort implements AutoCloseable {
     private static final String HOST = "127.7.0.13";
     private static final Duration TIMEOUT = Duration.ofSeconds(12);
-    private static final int WAIT_MILLIS = 20_000;
+    private static final int WAIT_MILLIS = TestTimeouts.millis(20_000);
 
     final EchoRpc echo = new EchoRpc();
     private final ConnectionMux front;

@@ -33,11 +33,12 @@ import org.junit.jupiter.api.Test;
 import turtlelab.api.LeaseGrpc;
 import turtlelab.api.LeaseKeepAliveRequest;
 import turtlelab.api.LeaseKeepAliveResponse;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.grpc.stream.RequireLeaderFilter;
 
 /** Tests the contract of both stream transports: gRPC and chunked JSON. */
 class StreamsTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(20);
 
     private EchoPort port;
 
@@ -297,7 +298,7 @@ class StreamsTest {
         private final BlockingQueue<String> queue = new LinkedBlockingQueue<>();
 
         String next() throws InterruptedException {
-            return String.valueOf(queue.poll(20, TimeUnit.SECONDS));
+            return String.valueOf(queue.poll(TestTimeouts.seconds(20), TimeUnit.SECONDS));
         }
 
         @Override

@@ -7,12 +7,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.replica.FakeReplica;
 
 /** The reasons of a failed health check; {@code HttpApiTest} covers the HTTP response. */
 class HealthEndpointTest {
-    private static final int WAIT_SECONDS = 15;
+    private static final int WAIT_SECONDS = TestTimeouts.seconds(15);
 
     @Test
     void aReadTimeoutIsUnhealthy() throws Exception {

@@ -14,12 +14,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.replica.FakeReplica;
 
 /** Tests that the fast path is transparent to clients. */
 class FastPathTest {
     private static final String FORM = "Content-Type: application/x-www-form-urlencoded";
-    private static final int WAIT_MILLIS = 15_000;
+    private static final int WAIT_MILLIS = TestTimeouts.millis(15_000);
 
     private V2Port<FakeReplica> port;
 

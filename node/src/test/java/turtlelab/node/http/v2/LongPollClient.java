@@ -6,10 +6,11 @@ import java.io.InputStream;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import turtlelab.common.base.TestTimeouts;
 
 /** A client that sends one request and reads the response chunks on demand. */
 final class LongPollClient implements AutoCloseable {
-    private static final int TIMEOUT_MILLIS = 15_000;
+    private static final int TIMEOUT_MILLIS = TestTimeouts.millis(15_000);
 
     private final Socket socket = new Socket();
     private final InputStream in;

@@ -11,13 +11,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import turtlelab.common.base.TestTimeouts;
 
 /**
  * A raw HTTP client with one connection per request, for malformed requests that real clients do
  * not send.
  */
 public record RawHttp(InetSocketAddress server) {
-    private static final int TIMEOUT_MILLIS = 15_000;
+    private static final int TIMEOUT_MILLIS = TestTimeouts.millis(15_000);
 
     /** A request; {@code headers} hold whole lines, such as {@code Accept: x}. */
     public record Request(String method, String target, List<String> headers, String body) {}

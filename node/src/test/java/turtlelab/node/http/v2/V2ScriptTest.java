@@ -8,8 +8,7 @@ import turtlelab.node.http.v2.HttpScript.Engine;
 import turtlelab.node.replica.FakeReplica;
 
 /**
- * Replays sessions recorded from etcd against our port; {@code V2DifferentialTest} runs both
- * servers.
+ * Replays sessions recorded from etcd against our port; {@code V2DifferentialIT} runs both servers.
  */
 class V2ScriptTest {
     @ParameterizedTest

@@ -6,24 +6,20 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import turtlelab.common.base.ThoroughMode;
+import turtlelab.common.fixture.LongTags;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.sim.check.InvariantViolation.Invariant;
 
 /** The simulator must detect every seeded bug, through an invariant that the bug violates. */
+@Tag(LongTags.MUTATION)
 class SeededBugsTest {
     private static final int MAX_SEEDS = 1000;
     private static final Map<SeededBug, Detection> DETECTIONS = new ConcurrentSkipListMap<>();
 
     private record Detection(long seeds, double seconds, Invariant invariant) {}
-
-    @BeforeAll
-    static void assumeEnabled() {
-        ThoroughMode.only("it tests the simulator");
-    }
 
     @ParameterizedTest
     @EnumSource

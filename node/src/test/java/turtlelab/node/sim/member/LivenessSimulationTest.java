@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import turtlelab.common.base.ThoroughMode;
+import turtlelab.common.fixture.ThoroughMode;
 import turtlelab.node.lease.LeaseResult;
 import turtlelab.node.replica.LocalReplica;
 import turtlelab.node.state.Command;

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
-import turtlelab.common.base.ThoroughMode;
+import turtlelab.common.fixture.ThoroughMode;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.sim.NodeBugs;
 import turtlelab.node.sim.SeedRunner;

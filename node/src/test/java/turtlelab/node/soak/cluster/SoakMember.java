@@ -16,8 +16,8 @@ import turtlelab.api.ClusterGrpc;
 import turtlelab.api.KVGrpc;
 import turtlelab.api.LeaseGrpc;
 import turtlelab.api.MaintenanceGrpc;
+import turtlelab.common.fixture.ServerProcess;
 import turtlelab.node.app.TestNode;
-import turtlelab.node.app.TurtledProcess;
 
 /** A member of the soak cluster: its restartable process, its files and its client channel. */
 public final class SoakMember implements AutoCloseable {
@@ -26,8 +26,7 @@ public final class SoakMember implements AutoCloseable {
      */
     private static final String PROGRAM = "node/bin/turtled";
 
-    private static final Map<String, String> ENVIRONMENT =
-            Map.of("TURTLED_HEAP", "128m", "TURTLED_BRIEF", "");
+    private static final Map<String, String> ENVIRONMENT = Map.of("TURTLED_HEAP", "128m");
 
     private static final int CALL_SECONDS = 2;
     private static final int CHANGE_SECONDS = 10;
@@ -39,7 +38,7 @@ public final class SoakMember implements AutoCloseable {
     private final Path log;
     private final List<String> command = new ArrayList<>();
     private final ManagedChannel channel;
-    private volatile @Nullable TurtledProcess process;
+    private volatile @Nullable ServerProcess process;
 
     /**
      * A member that does not run yet.
@@ -107,7 +106,7 @@ public final class SoakMember implements AutoCloseable {
     /** Starts it, unless it runs. */
     void start() throws IOException {
         if (process == null) {
-            process = TurtledProcess.launch(log, ENVIRONMENT, command);
+            process = ServerProcess.start(log, ENVIRONMENT, command);
         }
     }
 
@@ -127,10 +126,10 @@ public final class SoakMember implements AutoCloseable {
             return;
         }
         running.stop();
-        for (int i = 0; i < seconds * 100 && running.isRunning(); i++) {
+        for (int i = 0; i < seconds * 100 && running.isAlive(); i++) {
             TimeUnit.MILLISECONDS.sleep(10);
         }
-        if (running.isRunning()) {
+        if (running.isAlive()) {
             throw new SoakViolationException(
                     name()
                             + " runs "
@@ -158,7 +157,7 @@ public final class SoakMember implements AutoCloseable {
      */
     boolean isHealthy() throws SoakViolationException {
         var running = process;
-        if (running == null || !running.isRunning()) {
+        if (running == null || !running.isAlive()) {
             throw new SoakViolationException(
                     name() + " exited unexpectedly; end of its log:\n" + logTail());
         }

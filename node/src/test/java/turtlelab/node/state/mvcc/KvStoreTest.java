@@ -13,7 +13,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
-import turtlelab.common.base.ThoroughMode;
+import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.fixture.ThoroughMode;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.state.KvHash;
 import turtlelab.node.state.Rejection;
@@ -201,7 +202,7 @@ class KvStoreTest {
             }
             stop.set(true);
             for (var reader : readers) {
-                assertThat(reader.get(20, TimeUnit.SECONDS)).isPositive();
+                assertThat(reader.get(TestTimeouts.seconds(20), TimeUnit.SECONDS)).isPositive();
             }
         }
     }

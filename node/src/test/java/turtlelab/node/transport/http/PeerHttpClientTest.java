@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.base.HttpUrl;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.base.ServerInfo;
@@ -99,7 +100,7 @@ final class PeerHttpClientTest {
             assertThat(calls.fetchFirst(List.of(url())))
                     .isPresent(); // The first request is slower.
             assertThat(supplyAsync(() -> calls.fetchFirst(List.of(other, url()))))
-                    .succeedsWithin(Duration.ofSeconds(6))
+                    .succeedsWithin(TestTimeouts.ofSeconds(6))
                     .matches(Optional::isPresent);
         }
     }

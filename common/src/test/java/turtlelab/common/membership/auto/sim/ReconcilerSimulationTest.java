@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import turtlelab.common.base.ThoroughMode;
+import turtlelab.common.fixture.LongTags;
 
 /** A simulation of the reconciler under host crashes, leader changes and invalid sizes. */
 class ReconcilerSimulationTest {
@@ -53,8 +54,8 @@ class ReconcilerSimulationTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+    @Tag(LongTags.MUTATION)
     void aMutationIsDetected(ReconcilerMutation mutation) {
-        ThoroughMode.only("it tests the simulator");
         var convicted =
                 LongStream.range(mutation.firstSeed, mutation.firstSeed + RUNS)
                         .mapToObj(seed -> verdict(seed, mutation))

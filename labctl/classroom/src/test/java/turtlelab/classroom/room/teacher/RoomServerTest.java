@@ -34,6 +34,7 @@ import turtlelab.classroom.room.roster.RoomRoster;
 import turtlelab.classroom.room.roster.RosterRow;
 import turtlelab.common.base.Json;
 import turtlelab.common.base.RecordingClock;
+import turtlelab.common.base.TestTimeouts;
 
 /** Real seats and a real server, on loopback. */
 @Timeout(120)
@@ -85,7 +86,7 @@ class RoomServerTest {
                 var name = "learner " + i;
                 heard.add(seats.submit(() -> attend(name, seated)));
             }
-            assertThat(seated.await(100, TimeUnit.SECONDS)).isTrue();
+            assertThat(seated.await(TestTimeouts.seconds(100), TimeUnit.SECONDS)).isTrue();
             assertThat(
                             folder.send(
                                     new TeacherCommand.Say(RoomRoster.EVERYBODY, "Break."),

@@ -19,6 +19,7 @@ import turtlelab.api.ResponseHeader;
 import turtlelab.api.WatchGrpc;
 import turtlelab.api.WatchRequest;
 import turtlelab.api.WatchResponse;
+import turtlelab.common.base.TestTimeouts;
 
 /** A fake member whose watch streams each play the next part of a script. */
 final class FakeWatchServer implements AutoCloseable {
@@ -105,6 +106,6 @@ final class FakeWatchServer implements AutoCloseable {
 
     @Override
     public void close() throws InterruptedException {
-        server.shutdownNow().awaitTermination(5, TimeUnit.SECONDS);
+        server.shutdownNow().awaitTermination(TestTimeouts.seconds(5), TimeUnit.SECONDS);
     }
 }

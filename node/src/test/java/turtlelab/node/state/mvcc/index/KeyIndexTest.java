@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import turtlelab.common.base.ThoroughMode;
+import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.fixture.ThoroughMode;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.state.mvcc.KeyRange;
 
@@ -225,7 +226,7 @@ class KeyIndexTest {
                 }
                 repack(index);
             }
-            assertThat(reader.get(20, TimeUnit.SECONDS)).isTrue();
+            assertThat(reader.get(TestTimeouts.seconds(20), TimeUnit.SECONDS)).isTrue();
         }
     }
 

@@ -1,0 +1,125 @@
+package turtlelab.features.runner;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Properties;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.base.StdStreams;
+import turtlelab.labctl.cli.Labctl;
+import turtlelab.labctl.render.Terminal;
+
+/** What {@code labctl test} reports before it starts a lab. */
+class FeaturePrecheckIT {
+    private static final String START = "Feature: x\n  Scenario: y\n    Given a healthy lab\n";
+
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+
+    @TempDir Path folder;
+
+    private int labctlTest(String feature, String... options) throws IOException {
+        Files.writeString(folder.resolve("my test.feature"), feature);
+        var out = new PrintStream(output, true, UTF_8);
+        var session =
+                Labctl.session(Map.of(), folder)
+                        .with(
+                                new StdStreams(InputStream.nullInputStream(), out, out),
+                                Terminal.none());
+        var args = Stream.concat(Stream.of("test", "my test.feature"), Stream.of(options));
+        return new Labctl(session).run(args.toArray(String[]::new));
+    }
+
+    private final Properties original = (Properties) System.getProperties().clone();
+
+    /** The runner sets the timeout factor, which later tests of this JVM read. */
+    @AfterEach
+    void restoreSystemProperties() {
+        System.setProperties(original);
+    }
+
+    @Test
+    void everyUndefinedStepIsReportedWithItsLineAndTheNearestSteps() throws IOException {
+        assertThat(
+                        labctlTest(
+                                START
+                                        + "When Ada writes \"a\" = \"1\"\n"
+                                        + "And the follower is killed\n"))
+                .isEqualTo(1);
+
+        assertThat(output.toString(UTF_8))
+                .containsSubsequence(
+                        "my test.feature:4: undefined step: Ada writes",
+                        "{client} puts {string} = {string}",
+                        "my test.feature:5: undefined step",
+                        "a follower is killed");
+        assertThat(folder.resolve("labctl-report")).doesNotExist();
+    }
+
+    @Test
+    void aSyntaxErrorIsReportedWithItsLine() throws IOException {
+        assertThat(labctlTest(START + "Wenn x\n")).isEqualTo(1);
+        assertThat(output.toString(UTF_8)).contains("my test.feature:4: syntax error", "Wenn x");
+    }
+
+    @Test
+    void aScenarioWhoseStepsLackKeywordsDoesNotPass() throws IOException {
+        assertThat(labctlTest("Feature: x\nScenario: y\ngiven a healthy lab\n")).isEqualTo(1);
+        assertThat(output.toString(UTF_8)).contains("my test.feature:2: the scenario has no step");
+    }
+
+    @Test
+    void aRunThatSelectsNoScenarioFails() throws IOException {
+        assertThat(labctlTest(START, "--tags", "@other")).isEqualTo(1);
+        assertThat(output.toString(UTF_8)).contains("no scenario is selected");
+    }
+
+    @Test
+    void aByteOrderMarkAndCrlfAreAccepted() throws IOException {
+        assertThat(labctlTest("\uFEFF" + START.replace("\n", "\r\n"), "--dry-run")).isZero();
+        assertThat(output.toString(UTF_8)).contains("Scenarios: 1");
+    }
+
+    @Test
+    void aFolderOfTheUserIsNotReplacedByTheReport() throws IOException {
+        assertThat(labctlTest(START, "--report", ".")).isEqualTo(1);
+
+        assertThat(output.toString(UTF_8)).contains("is not an earlier report");
+        assertThat(folder.resolve("my test.feature")).exists();
+    }
+
+    @Test
+    void noStepOfAnEarlierReleaseHasBecomeAmbiguous() throws IOException {
+        var steps =
+                Files.readAllLines(Path.of("src/test/resources/compatibility/13f3e079/steps.txt"))
+                        .stream()
+                        .filter(
+                                it ->
+                                        StepCatalog.aliases().contains(it)
+                                                || StepCatalog.text().contains(" " + it + "\n"))
+                        .map(
+                                it ->
+                                        "* "
+                                                + it.replace("{string}", "\"s\"")
+                                                        .replace("{int}", "3")
+                                                        .replace("{limit}", "3 seconds")
+                                                        .replace("{client}", "Ada")
+                                                        .replace("{turtle}", "turtle1")
+                                                        .replace("(s)", "s"))
+                        .toList();
+
+        assertThat(steps).hasSizeGreaterThan(60);
+        assertThat(labctlTest(START + String.join("\n", steps), "--dry-run"))
+                .as(output::toString)
+                .isZero();
+    }
+}

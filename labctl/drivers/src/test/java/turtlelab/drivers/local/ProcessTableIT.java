@@ -1,0 +1,53 @@
+package turtlelab.drivers.local;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.Deadline;
+import turtlelab.common.base.TestTimeouts;
+import turtlelab.drivers.api.HostTools;
+
+class ProcessTableIT {
+
+    private static final String STAT =
+            "42 (etcd) S 1 42 42 0 -1 4194560 1 2 3 4 5 6 7 8 20 0 9 0 777123 1000 50";
+
+    @TempDir Path proc;
+
+    /** As with a process that is killed meanwhile, the file can be opened but not read. */
+    @Test
+    void aProcessThatExitsDuringTheReadOnlyLacksItsRss() throws IOException {
+        Files.createDirectories(proc.resolve("42/status"));
+        Files.createDirectories(proc.resolve("self"));
+        Files.writeString(proc.resolve("self/stat"), STAT);
+        Files.writeString(proc.resolve("42/stat"), STAT);
+        var found = new ProcessTable(proc).find(new ProcessIdentity(42, 777_123)).orElseThrow();
+        assertThat(found.residentBytes()).isZero();
+    }
+
+    @Test
+    void withoutProcAPausedProcessAndItsMemoryAreSeen() throws Exception {
+        assumeTrue(HostTools.findMissing(System.getenv(), "ps").isEmpty(), "no ps");
+        var table = new ProcessTable(proc);
+        var process = new ProcessBuilder("/bin/sh", "-c", "kill -STOP $$").start();
+        try {
+            var identity = table.lookup(process.pid()).orElseThrow().identity();
+            BooleanSupplier isPaused = () -> table.find(identity).orElseThrow().paused();
+            assertThat(
+                            Deadline.in(TestTimeouts.ofSeconds(20), Clock.SYSTEM)
+                                    .await(Duration.ofMillis(10), isPaused))
+                    .isTrue();
+            assertThat(table.find(identity).orElseThrow().residentBytes()).isPositive();
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+}

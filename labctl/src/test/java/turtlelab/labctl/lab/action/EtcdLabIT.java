@@ -1,0 +1,90 @@
+package turtlelab.labctl.lab.action;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.fixture.NeedsEtcd;
+import turtlelab.labctl.fault.FaultInjector;
+import turtlelab.labctl.fault.KillFault;
+import turtlelab.labctl.fault.model.FaultSpec;
+import turtlelab.labctl.fixture.TestLabs;
+import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.NodeHealth;
+import turtlelab.labctl.lab.status.NodeReport;
+import turtlelab.labctl.render.ProgressReporter;
+
+/** Tests with real etcd processes that labctl's assumptions about nodes also hold for etcd. */
+@NeedsEtcd
+class EtcdLabIT {
+
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(60);
+
+    @TempDir Path folder;
+    private LiveLab lab;
+
+    @BeforeEach
+    void open() {
+        var state = new LabFolder(folder.resolve(".lab"));
+        lab = LiveLab.on(TestLabs.threeTurtles(11).withNodes(1), state);
+    }
+
+    @AfterEach
+    void down() throws InterruptedException {
+        if (lab != null) {
+            new DownAction(lab, ProgressReporter.silent(), Duration.ofSeconds(5)).run();
+            assertThat(Files.exists(folder.resolve(".lab"))).isFalse();
+        }
+    }
+
+    @Test
+    void aLabIsCreatedGrownBrokenAndHealed() throws InterruptedException {
+        new UpAction(lab, ProgressReporter.silent(), TIMEOUT).run();
+        assertThat(LabStatus.probe(lab).leader()).isPresent();
+        var second =
+                new AddNodeAction(
+                                lab,
+                                ProgressReporter.silent(),
+                                AddNodeAction.Options.learnerFirst(TIMEOUT))
+                        .run("turtle2");
+        assertThat(LabStatus.probe(lab).allHealthy()).isTrue();
+
+        var kill = new KillFault(lab, second);
+        kill.inject();
+        assertThat(LabStatus.probe(lab).reports())
+                .extracting(NodeReport::health)
+                .containsExactly(NodeHealth.UNHEALTHY, NodeHealth.STOPPED);
+        new StartAction(lab, ProgressReporter.silent(), Duration.ofMinutes(1))
+                .run(List.of(kill.node()));
+        assertThat(LabStatus.probe(lab).allHealthy()).isTrue();
+    }
+
+    @Test
+    void aWipedNodeThatWasRemovedAndAddedAgainJoinsAtItsStart() throws InterruptedException {
+        lab = lab.withLab(TestLabs.threeTurtles(11));
+        new UpAction(lab, ProgressReporter.silent(), TIMEOUT).run();
+        var node = lab.lab().node("turtle3");
+        var faults = new FaultInjector(lab, ProgressReporter.silent());
+        faults.add(FaultSpec.parse("wipe turtle3"), true);
+        var leader = LabStatus.settled(lab, TIMEOUT).leader().orElseThrow().node();
+        var changer = new MembershipChanger(lab, lab.client(leader), false);
+        changer.remove(changer.member(lab.urls(node).peer()).orElseThrow());
+        var added = changer.add(node);
+
+        new StartAction(lab, ProgressReporter.silent(), TIMEOUT).run(List.of(node));
+
+        assertThat(LabStatus.settled(lab, TIMEOUT).allHealthy()).isTrue();
+        assertThat(faults.active()).isEmpty();
+        faults.healOwn();
+        assertThat(changer.member(lab.urls(node).peer()).orElseThrow().id()).isEqualTo(added.id());
+    }
+}

@@ -1,0 +1,232 @@
+package turtlelab.labctl.lab.action;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.fixture.RecordedProgress;
+import turtlelab.labctl.fixture.RecordingDriver;
+import turtlelab.labctl.fixture.TestLabs;
+import turtlelab.labctl.lab.BootstrapConfig;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.NodeNumbering;
+import turtlelab.labctl.lab.Signal;
+import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.render.ProgressReporter;
+
+class StartActionIT {
+
+    @TempDir Path folder;
+    private final RecordingDriver driver = new RecordingDriver();
+    private final RecordedProgress progress = new RecordedProgress();
+    private LiveLab lab;
+
+    @BeforeEach
+    void open() {
+        lab = TestLabs.live(TestLabs.threeTurtles(6), driver, folder);
+    }
+
+    @AfterEach
+    void end() {
+        driver.close();
+    }
+
+    private void start(List<String> names) throws InterruptedException {
+        new StartAction(lab, progress, Duration.ofSeconds(5))
+                .run(names.stream().map(lab.lab()::node).toList());
+    }
+
+    private void provision(String... names) {
+        for (var name : names) {
+            lab.provision(lab.lab().node(name), BootstrapConfig.newCluster(lab.lab(), driver));
+        }
+    }
+
+    @Test
+    void noDaemonStartsBeforeAllNodesAreProvisioned() {
+        provision("turtle1", "turtle3");
+        assertThatThrownBy(() -> start(List.of("turtle1", "turtle3")))
+                .isInstanceOfSatisfying(
+                        LabException.class,
+                        e -> assertThat(e.kind()).isEqualTo(LabException.Kind.REFUSED))
+                .hasMessageContaining("not provisioned yet: turtle2");
+        assertThat(driver.running()).isEmpty();
+    }
+
+    @Test
+    void upProvisionsAllBeforeItLaunchesAny() throws InterruptedException {
+        new UpAction(lab, ProgressReporter.silent(), Duration.ofSeconds(5)).run();
+        int lastStamp = driver.acts.lastIndexOf("write /nodes/turtle1/provisioned");
+        for (int node = 2; node <= 3; node++) {
+            var stamp = "write /nodes/turtle%d/provisioned".formatted(node);
+            lastStamp = Math.max(lastStamp, driver.acts.lastIndexOf(stamp));
+        }
+        var afterTheLastStamp = driver.acts.subList(lastStamp, driver.acts.size());
+        assertThat(afterTheLastStamp)
+                .contains("launch turtle1", "launch turtle2", "launch turtle3");
+    }
+
+    @Test
+    void aMachineThatIsLostInTheMiddleLeavesNothingRunningThatDidNotRunBefore()
+            throws InterruptedException {
+        provision("turtle1", "turtle2", "turtle3");
+        lab.launch(lab.lab().node("turtle1"));
+        driver.lost.add("turtle3");
+        assertThatThrownBy(() -> start(List.of("turtle1", "turtle2", "turtle3")))
+                .isInstanceOf(LabException.class)
+                .hasMessageContaining("turtle3 is gone");
+        assertThat(driver.running()).extracting(NodeSpec::name).containsExactly("turtle1");
+    }
+
+    @Test
+    void aDaemonThatDiesAtOnceShowsTheEndOfItsLog() {
+        provision("turtle1", "turtle2", "turtle3");
+        driver.dying.add("turtle2");
+        assertThatThrownBy(() -> start(List.of("turtle1", "turtle2", "turtle3")))
+                .hasMessageContaining("turtle2 died right after its start")
+                .hasMessageContaining("/nodes/turtle2/turtle2.log")
+                .hasMessageContaining("daemon: ");
+    }
+
+    @Test
+    void aSingleDaemonThatDiesAtOnceIsReportedToo() {
+        provision("turtle1", "turtle2", "turtle3");
+        driver.dying.add("turtle2");
+        assertThatThrownBy(() -> start(List.of("turtle2"))).hasMessageContaining("turtle2 died");
+    }
+
+    @Test
+    void anotherProcessOnTheAddressIsNotMistakenForADeadDaemon() throws Exception {
+        provision("turtle1", "turtle2", "turtle3");
+        driver.replaced.add("turtle2");
+        assertThatThrownBy(() -> start(List.of("turtle1", "turtle2", "turtle3")))
+                .hasMessageContaining("turtle2 died right after its start");
+    }
+
+    @Test
+    void whereNodesOwnTheirAddressesTheHealthResponseSuffices() throws InterruptedException {
+        provision("turtle1", "turtle2", "turtle3");
+        driver.replaced.add("turtle2");
+        driver.keepsAddresses = true;
+        start(List.of("turtle1", "turtle2", "turtle3"));
+        assertThat(driver.running()).hasSize(3);
+    }
+
+    @Test
+    void aNodeIsPolledUntilItIsHealthy() throws InterruptedException {
+        provision("turtle1", "turtle2", "turtle3");
+        driver.complaints.put("turtle2", 3);
+        start(List.of("turtle1", "turtle2", "turtle3"));
+        assertThat(driver.complaints).containsEntry("turtle2", 0);
+    }
+
+    @Test
+    void probingLeavesHalfOfTheTimeToSlowMachines() {
+        assertThat(HealthWaiter.pollInterval(Duration.ofMillis(7), true)).hasMillis(100);
+        assertThat(HealthWaiter.pollInterval(Duration.ofSeconds(1), true)).hasSeconds(1);
+        assertThat(HealthWaiter.pollInterval(Duration.ofMinutes(1), true)).hasSeconds(2);
+    }
+
+    @Test
+    void aSlowResponseOfALocalNodeDoesNotDelayTheNextProbe() {
+        assertThat(HealthWaiter.pollInterval(Duration.ofSeconds(2), false)).hasMillis(100);
+    }
+
+    @Test
+    void tooFewNodesForAQuorumAreStartedWithoutWaitingForALeader() throws InterruptedException {
+        provision("turtle1", "turtle2", "turtle3");
+        driver.founders.addAll(lab.lab().nodes());
+        driver.complaints.put("turtle3", Integer.MAX_VALUE);
+        start(List.of("turtle3"));
+        assertThat(driver.running()).hasSize(1);
+        assertThat(progress.told())
+                .contains(
+                        "1 of 3 members run; a quorum needs 2: start more for a leader to be"
+                                + " elected");
+    }
+
+    /** As after {@code --force-new-cluster}: the lab has three nodes, the cluster one member. */
+    @Test
+    void theOnlyMemberIsAwaitedAlone() throws InterruptedException {
+        provision("turtle1", "turtle2", "turtle3");
+        driver.complaints.put("turtle3", 3);
+        start(List.of("turtle3"));
+        assertThat(progress.of("turtle3")).endsWith("healthy");
+        assertThat(progress.told()).noneMatch(it -> it.contains("quorum"));
+    }
+
+    @Test
+    void membersOutsideTheLabCountToo() {
+        provision("turtle1", "turtle2", "turtle3");
+        driver.founders.addAll(TestLabs.nodes(6, 7));
+        for (var node : lab.lab().nodes()) {
+            driver.complaints.put(node.name(), Integer.MAX_VALUE);
+        }
+        assertThatThrownBy(() -> start(List.of("turtle1", "turtle2", "turtle3")))
+                .hasMessageContaining("not healthy after 5 s")
+                .hasMessageContaining("3 of 7 members run; a quorum needs 4");
+    }
+
+    @Test
+    void aNodeThatExitsAsANonMemberIsReportedWithTheFix() throws InterruptedException {
+        var nodes = List.of("turtle1", "turtle2", "turtle3");
+        provision("turtle1", "turtle2", "turtle3");
+        start(nodes);
+        lab.signal(lab.lab().node("turtle3"), Signal.KILL);
+        driver.outcasts.add("turtle3");
+        start(nodes);
+        var fix = "it is not a member of the cluster: run `labctl replace turtle3`";
+        assertThat(progress.told()).contains("turtle3: " + fix);
+        assertThat(LabStatus.probe(lab).allMembersHealthy()).isTrue();
+        assertThatThrownBy(() -> start(List.of("turtle3")))
+                .hasMessageContaining("turtle3 died right after its start (%s)".formatted(fix));
+    }
+
+    @Test
+    void aPortInUseIsReportedBeforeAnythingStarts() throws Exception {
+        provision("turtle1", "turtle2", "turtle3");
+        try (var _ = new ServerSocket(2380, 1, InetAddress.ofLiteral("127.2.6.3"))) {
+            assertThatThrownBy(() -> start(List.of("turtle1", "turtle2", "turtle3")))
+                    .hasMessageContaining("turtle2: 127.2.6.3:2380 is held by process")
+                    .hasMessageContaining("fix: stop it (kill " + ProcessHandle.current().pid());
+            assertThat(driver.running()).isEmpty();
+            start(List.of("turtle1", "turtle3"));
+        }
+        assertThat(driver.running()).hasSize(2);
+    }
+
+    @Test
+    void aClusterThatStaysUnhealthyIsReportedWithReasonAndLogs() throws InterruptedException {
+        provision("turtle1", "turtle2", "turtle3");
+        start(List.of("turtle1", "turtle2", "turtle3"));
+        lab.signal(lab.lab().node("turtle2"), Signal.STOP);
+        var patient = new HealthWaiter(lab, ProgressReporter.silent(), Duration.ofSeconds(5));
+        assertThatThrownBy(() -> patient.await(lab.lab().nodes()))
+                .isInstanceOfSatisfying(
+                        LabException.class,
+                        e -> assertThat(e.kind()).isEqualTo(LabException.Kind.UNHEALTHY))
+                .hasMessageContaining("not healthy after 5 s")
+                .hasMessageContaining("turtle2: it is paused; its log: /nodes/turtle2");
+    }
+
+    @Test
+    void aNodeThatJoinsIsRememberedAndConfiguredToJoin() throws InterruptedException {
+        new UpAction(lab, ProgressReporter.silent(), Duration.ofSeconds(5)).run();
+        var fourth = NodeNumbering.next(lab.lab().nodes());
+        lab.createJoining(fourth, "turtle1=http://x:1,turtle4=http://y:1");
+        start(List.of("turtle4"));
+        assertThat(lab.conf(fourth).settings())
+                .containsEntry("ETCD_INITIAL_CLUSTER_STATE", "existing");
+        assertThat(lab.folder().recorded().orElseThrow().names()).endsWith("turtle3, turtle4");
+    }
+}
