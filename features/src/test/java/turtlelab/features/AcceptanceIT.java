@@ -13,7 +13,7 @@ import org.junit.platform.suite.api.Suite;
  * -Dcucumber.filter.name=…} selects some. Features run in parallel ({@code
  * junit-platform.properties}), the scenarios of each sequentially.
  */
-@Suite
+@Suite(failIfNoTests = false) // -Dgroups may select only other tests
 @IncludeEngines("cucumber")
 @SelectPackages("features")
 @ConfigurationParameter(key = GLUE_PROPERTY_NAME, value = "turtlelab.features")
