@@ -532,7 +532,8 @@
           <artifactId>maven-clean-plugin</artifactId>
           <version>3.5.0</version>
           <executions>
-            <!-- AOT training that failed during the tests is retried before the scenarios. -->
+            <!-- Forgets earlier failures before the integration tests: AOT training is tried again,
+                 and Failsafe would repeat its last result in a module where it runs no test. -->
             <execution>
               <id>rehearsal</id>
               <phase>package</phase>
@@ -546,6 +547,7 @@
                     <directory>${project.build.directory}</directory>
                     <includes>
                       <include>*.aot.failed</include>
+                      <include>failsafe-reports/failsafe-summary.xml</include>
                     </includes>
                   </fileset>
                 </filesets>
