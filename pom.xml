@@ -569,8 +569,10 @@
               </goals>
               <configuration>
                 <exportAntProperties>true</exportAntProperties>
-                <target>
-                  <exec executable="git" dir="${maven.multiModuleProjectDirectory}"
+                <target xmlns:if="ant:if">
+                  <available property="git.found" file="git" filepath="${env.PATH}"/>
+                  <available property="git.found" file="git.exe" filepath="${env.PATH}"/>
+                  <exec if:set="git.found" executable="git" dir="${maven.multiModuleProjectDirectory}"
                         failifexecutionfails="false" resultproperty="git.status"
                         outputproperty="git.output" errorproperty="git.errors">
                     <arg line="--git-dir=.git describe --always --dirty --abbrev=8 --exclude=*"/>
