@@ -147,7 +147,8 @@ final class VagrantCli {
         for (var signal : List.of("TERM", "KILL")) { // on SIGTERM it cleans up
             var left = pidFile().process();
             if (left.isPresent()) {
-                shell.run(ShellCommand.of("kill", "-" + signal, "" + left.get().pid()));
+                var kill = "kill -%s %d".formatted(signal, left.get().pid());
+                shell.run(ShellCommand.of("/bin/sh", "-c", kill)); // a host may have no procps
                 awaitExit();
             }
         }
