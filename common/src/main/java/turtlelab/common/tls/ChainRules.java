@@ -57,7 +57,9 @@ final class ChainRules {
             if (!isRootWithoutExtensions) {
                 checkIssuer(path.get(i), i - 1);
             }
-            if (!NameConstraintCheck.permits(path.get(i), path.getFirst())) {
+            var issuer = path.get(i);
+            if (!path.subList(0, i).stream()
+                    .allMatch(it -> NameConstraintCheck.permits(issuer, it))) {
                 throw refused(
                         path.get(i),
                         "x509: a root or intermediate certificate is not authorized to sign for"

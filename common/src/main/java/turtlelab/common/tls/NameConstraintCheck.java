@@ -9,11 +9,14 @@ import java.util.stream.Stream;
 import org.bouncycastle.asn1.ASN1OctetString;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
-import org.bouncycastle.asn1.x509.NameConstraintValidatorException;
+import org.bouncycastle.asn1.x509.GeneralSubtree;
 import org.bouncycastle.asn1.x509.NameConstraints;
-import org.bouncycastle.asn1.x509.PKIXNameConstraintValidator;
+import org.jspecify.annotations.Nullable;
 
-/** A check of a CA's name constraints. As in Go, they apply to the leaf's alternative names. */
+/**
+ * A check of a CA's name constraints. As in Go, they apply to the alternative names of every
+ * certificate below it, and to no subject.
+ */
 final class NameConstraintCheck {
     private static final String NAME_CONSTRAINTS = "2.5.29.30";
     private static final String SUBJECT_ALT_NAME = "2.5.29.17";
@@ -46,35 +49,37 @@ final class NameConstraintCheck {
     }
 
     /** False also if either extension is malformed. */
-    static boolean permits(X509Certificate ca, X509Certificate leaf) {
+    static boolean permits(X509Certificate ca, X509Certificate issued) {
         var constraints = ca.getExtensionValue(NAME_CONSTRAINTS);
-        var names = leaf.getExtensionValue(SUBJECT_ALT_NAME);
+        var names = issued.getExtensionValue(SUBJECT_ALT_NAME);
         if (constraints == null || names == null) {
             return true;
         }
         try {
-            var validator = validator(NameConstraints.getInstance(content(constraints)));
-            for (var name : GeneralNames.getInstance(content(names)).getNames()) {
-                validator.checkPermitted(name);
-                validator.checkExcluded(name);
-            }
-            return true;
-        } catch (NameConstraintValidatorException
-                | IllegalArgumentException
-                | IllegalStateException _) {
+            var subtrees = NameConstraints.getInstance(content(constraints));
+            return Stream.of(GeneralNames.getInstance(content(names)).getNames())
+                    .filter(it -> SUPPORTED_TYPES.contains(it.getTagNo()))
+                    .allMatch(it -> permits(subtrees, it));
+        } catch (IllegalArgumentException | IllegalStateException _) {
             return false;
         }
     }
 
-    private static PKIXNameConstraintValidator validator(NameConstraints constraints) {
-        var validator = new PKIXNameConstraintValidator();
-        if (constraints.getPermittedSubtrees() != null) {
-            validator.intersectPermittedSubtree(constraints.getPermittedSubtrees());
-        }
-        if (constraints.getExcludedSubtrees() != null) {
-            List.of(constraints.getExcludedSubtrees()).forEach(validator::addExcludedSubtree);
-        }
-        return validator;
+    private static boolean permits(NameConstraints constraints, GeneralName name) {
+        var permitted = basesOf(constraints.getPermittedSubtrees(), name.getTagNo());
+        return (permitted.isEmpty()
+                        || permitted.stream().anyMatch(it -> NameMatcher.isWithin(name, it)))
+                && basesOf(constraints.getExcludedSubtrees(), name.getTagNo()).stream()
+                        .noneMatch(it -> NameMatcher.overlaps(name, it));
+    }
+
+    private static List<GeneralName> basesOf(GeneralSubtree @Nullable [] subtrees, int type) {
+        return subtrees == null
+                ? List.of()
+                : Stream.of(subtrees)
+                        .map(GeneralSubtree::getBase)
+                        .filter(it -> it.getTagNo() == type)
+                        .toList();
     }
 
     private static byte[] content(byte[] extension) {

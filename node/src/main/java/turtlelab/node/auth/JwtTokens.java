@@ -21,7 +21,11 @@ public final class JwtTokens implements TokenProvider {
     /** A cache by token digest: verifying a signature takes longer than a put. */
     private final Map<Bytes, Claims> verified = new ConcurrentHashMap<>();
 
-    private record Claims(AuthInfo authInfo, long expirySeconds) {}
+    private record Claims(AuthInfo authInfo, long notBeforeSeconds, long expirySeconds) {
+        boolean isValidAt(long seconds) {
+            return notBeforeSeconds <= seconds && seconds <= expirySeconds;
+        }
+    }
 
     public JwtTokens(JwtSignMethod method, Duration ttl, TimeSource time) {
         this.method = method;
@@ -43,7 +47,7 @@ public final class JwtTokens implements TokenProvider {
         return Optional.ofNullable(
                         verified.computeIfAbsent(
                                 SimpleTokens.digest(token), _ -> claims(token).orElse(null)))
-                .filter(it -> time.now().getEpochSecond() <= it.expirySeconds())
+                .filter(it -> it.isValidAt(time.now().getEpochSecond()))
                 .map(Claims::authInfo);
     }
 
@@ -61,11 +65,20 @@ public final class JwtTokens implements TokenProvider {
         var user = json.path("username");
         var revision = json.path("revision");
         var expiry = json.path("exp");
-        return user.isTextual() && revision.isNumber() && expiry.isNumber()
+        var notBefore = json.path("nbf");
+        return user.isTextual()
+                        && revision.isNumber()
+                        && isOptionalTime(expiry)
+                        && isOptionalTime(notBefore)
                 ? Optional.of(
                         new Claims(
                                 new AuthInfo(AuthInfo.Method.JWT, user.asText(), revision.asLong()),
-                                expiry.asLong()))
+                                notBefore.asLong(Long.MIN_VALUE),
+                                expiry.asLong(Long.MAX_VALUE)))
                 : Optional.empty();
+    }
+
+    private static boolean isOptionalTime(JsonNode claim) {
+        return claim.isMissingNode() || claim.isNumber();
     }
 }

@@ -104,6 +104,13 @@ class TokenProviderTest {
     }
 
     @Test
+    void aJwtWithoutAnExpiryIsValidAsInEtcd() throws Exception {
+        var tokens = new JwtTokens(method("RS256", "rsa"), TTL, time);
+        assertThat(tokens.authenticate(token("rsa", "RS256", CLAIMS.replace("exp", "x"))))
+                .contains(ANN);
+    }
+
+    @Test
     void aPublicKeyVerifiesButCannotIssue() throws Exception {
         var tokens =
                 new JwtTokens(
@@ -116,7 +123,8 @@ class TokenProviderTest {
     }
 
     @Test
-    @DisplayName("JWT without username, revision or exp; alg none; HS256 with the public key")
+    @DisplayName(
+            "JWT without username or revision; future nbf; alg none; HS256 with the public key")
     void forgedTokensAreRejected() throws Exception {
         var rsa = method("RS256", "rsa");
         var tokens = new JwtTokens(rsa, TTL, time);
@@ -124,7 +132,8 @@ class TokenProviderTest {
                         List.of(
                                 token("rsa", "RS256", CLAIMS.replace("username", "x")),
                                 token("rsa", "RS256", CLAIMS.replace("revision", "x")),
-                                token("rsa", "RS256", CLAIMS.replace("exp", "x")),
+                                token("rsa", "RS256", CLAIMS.replace("}", ",'nbf':88888888888}")),
+                                token("rsa", "RS256", CLAIMS.replace("99999999999", "'never'")),
                                 token("rsa", "RS256", CLAIMS.replace("7", "'7'")),
                                 token("rsa", "RS256", "["),
                                 token("rsa", "none", CLAIMS),

@@ -44,6 +44,10 @@ final class CertificateCase {
             new TestCertificate("CN=localhost").names("DNS:localhost", "IP:127.0.0.1");
     final List<TestCertificate> trusted = new ArrayList<>();
     String host = "127.0.0.1";
+
+    /** Whether the Go of etcd 3.4 accepts it in all roles, unlike that of 3.5. */
+    boolean olderEtcdAccepts;
+
     private final String name;
     private final TestCertificate root;
 
@@ -80,7 +84,9 @@ final class CertificateCase {
                         usages(),
                         algorithms(),
                         names(),
-                        nameConstraints())
+                        nameConstraints(),
+                        nameMatching(),
+                        permittedNames())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -264,7 +270,54 @@ final class CertificateCase {
                 rejected(
                         "subject constraint",
                         "critical",
-                        it -> permit(it.intermediate(), "dirName:O=pond")),
+                        it -> permit(it.intermediate(), "dirName:O=pond")));
+    }
+
+    private static List<CertificateCase> nameMatching() {
+        var constraints = Extension.nameConstraints;
+        return List.of(
+                rejected(
+                        "wildcard covers an excluded name",
+                        NAME,
+                        it -> {
+                            it.root.with(
+                                    constraints,
+                                    new NameConstraints(null, subtree("DNS:bad.pond.test")));
+                            it.leaf.names("DNS:*.pond.test", "IP:127.0.0.1");
+                            it.olderEtcdAccepts = true;
+                        }),
+                rejected(
+                        "name of an intermediate not permitted",
+                        NAME,
+                        it -> {
+                            permit(it.root, "DNS:.pond.test");
+                            it.intermediate().names("DNS:other.test");
+                            it.olderEtcdAccepts = true;
+                            it.leaf.names("IP:127.0.0.1");
+                        }),
+                accepted(
+                        "e-mail address in a subdomain",
+                        it -> {
+                            permit(it.root, "email:pond.test");
+                            it.leaf.names("email:ann@a.pond.test", "IP:127.0.0.1");
+                        }),
+                accepted(
+                        "URI in a subdomain",
+                        it -> {
+                            permit(it.root, "URI:pond.test");
+                            it.leaf.names("URI:spiffe://a.pond.test/ann", "IP:127.0.0.1");
+                        }),
+                rejected(
+                        "URI in another domain",
+                        NAME,
+                        it -> {
+                            permit(it.root, "URI:pond.test");
+                            it.leaf.names("URI:spiffe://apond.test/ann", "IP:127.0.0.1");
+                        }));
+    }
+
+    private static List<CertificateCase> permittedNames() {
+        return List.of(
                 accepted("address permitted", it -> permit(it.root, "IP:127.0.0.0/8")),
                 accepted(
                         "name permitted",

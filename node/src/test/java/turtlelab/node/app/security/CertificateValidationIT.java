@@ -21,10 +21,13 @@ import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import turtlelab.common.fixture.LongTags;
 import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.RealComponents;
 import turtlelab.common.tls.CaTrustManager;
@@ -94,8 +97,34 @@ class CertificateValidationIT {
         }
     }
 
+    static Stream<CertificateCase> rowsOfEveryRelease() {
+        return TABLE.stream().filter(it -> !it.olderEtcdAccepts);
+    }
+
+    static Stream<CertificateCase> rowsOfNewerReleases() {
+        return TABLE.stream().filter(it -> it.olderEtcdAccepts);
+    }
+
     @ParameterizedTest
-    @FieldSource("TABLE")
+    @MethodSource("rowsOfNewerReleases")
+    @Tag(LongTags.ETCD_35)
+    void currentEtcdAlsoRejects(CertificateCase row) throws Exception {
+        var _ = RealComponents.etcd35(); // .ci/full makes it the etcd of all tests
+        startEtcdOnce();
+        assertThat(roles(etcd, row, false)).isEmpty();
+        assertThat(
+                        roles(
+                                etcd,
+                                TABLE.stream()
+                                        .filter(it -> it.reason.isEmpty())
+                                        .findFirst()
+                                        .orElseThrow(),
+                                false))
+                .isEqualTo("client peer");
+    }
+
+    @ParameterizedTest
+    @MethodSource("rowsOfEveryRelease")
     @NeedsEtcd
     void etcdMatchesTheTable(CertificateCase row) throws Exception {
         startEtcdOnce();

@@ -84,6 +84,8 @@ final class TestCertificate {
         int tag =
                 switch (text.substring(0, text.indexOf(':'))) {
                     case "IP" -> GeneralName.iPAddress;
+                    case "email" -> GeneralName.rfc822Name;
+                    case "URI" -> GeneralName.uniformResourceIdentifier;
                     case "dirName" -> GeneralName.directoryName;
                     default -> GeneralName.dNSName;
                 };
