@@ -697,7 +697,7 @@
           -Xep:MemoizeConstantVisitorStateLookups:OFF -Xep:MisformattedTestData:OFF -Xep:MissingRefasterAnnotation:OFF
           -Xep:MissingTestCall:OFF -Xep:UnnecessaryMethodInvocationMatcher:OFF
           <!-- Error Prone's annotations for threads, restricted calls, inlining and constants -->
-          -Xep:GuardedBy:OFF -Xep:Immutable:OFF -Xep:RestrictedApi:OFF
+          -Xep:Immutable:OFF -Xep:RestrictedApi:OFF
           -Xep:CompatibleWithAnnotationMisuse:OFF -Xep:CompileTimeConstant:OFF -Xep:ForOverride:OFF
           -Xep:IncompatibleArgumentType:OFF -Xep:IncompatibleModifiers:OFF -Xep:InlineMeInliner:OFF
           -Xep:InlineMeSuggester:OFF -Xep:InlineMeValidator:OFF -Xep:NonFinalCompileTimeConstant:OFF

@@ -1,5 +1,6 @@
 package turtlelab.node.lease;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,19 +13,30 @@ import turtlelab.node.consensus.RaftRefusal;
 
 /**
  * A batcher of lease requests to the leader: those that arrive while a batch is in flight share the
- * next one. A batch that finds no leader is retried at the next tick, until each request's
- * deadline. Thread-safe; locks are held only briefly.
+ * next one, which does not wait once it is full. A batch that finds no leader is retried at the
+ * next tick, until each request's deadline. Thread-safe; locks are held only briefly.
  */
 final class LeaseBatcher<Q> {
     /** Further requests are rejected as overload. */
     static final int MAX_WAITING = 8192;
 
+    /** Each batch of a follower takes a connection to the leader. */
+    private static final int MAX_BATCHES = 128;
+
     private final Limits limits;
     private final TimeSource time;
     private final Function<List<Q>, CompletableFuture<Optional<List<LeaseResult>>>> leader;
+
+    @GuardedBy("this")
     private final ArrayDeque<Queued<Q>> waiting = new ArrayDeque<>();
+
+    @GuardedBy("this")
     private int count;
-    private List<Queued<Q>> inFlight = List.of();
+
+    @GuardedBy("this")
+    private final List<List<Queued<Q>>> inFlight = new ArrayList<>();
+
+    @GuardedBy("this")
     private boolean closed;
 
     /**
@@ -68,7 +80,10 @@ final class LeaseBatcher<Q> {
         synchronized (this) {
             waiting.removeIf(each -> time.isPast(each.deadline) && late.add(each));
             count -= late.size();
-            inFlight.stream().filter(each -> time.isPast(each.deadline)).forEach(late::add);
+            inFlight.stream()
+                    .flatMap(List::stream)
+                    .filter(each -> time.isPast(each.deadline))
+                    .forEach(late::add);
         }
         var result =
                 leaderKnown
@@ -88,6 +103,11 @@ final class LeaseBatcher<Q> {
         left.forEach(LeaseBatcher::stopped);
     }
 
+    /** The requests that wait or are in flight. */
+    synchronized int pendingCount() {
+        return count;
+    }
+
     private long deadline() {
         return time.nanos() + limits.timeoutNanos;
     }
@@ -104,7 +124,7 @@ final class LeaseBatcher<Q> {
         return null;
     }
 
-    /** Sends batches until one stays in flight, the queue is empty or there is no leader. */
+    /** Sends batches until none is due or there is no leader. */
     private void flush() {
         for (var batch = next(); !batch.isEmpty(); batch = next()) {
             var sent = batch;
@@ -117,23 +137,22 @@ final class LeaseBatcher<Q> {
                                         flush();
                                     }
                                 });
-                return;
-            }
-            if (!finish(sent, results.join())) {
+            } else if (!finish(sent, results.join())) {
                 return;
             }
         }
     }
 
     private synchronized List<Queued<Q>> next() {
-        if (!inFlight.isEmpty()) {
+        int needed = inFlight.isEmpty() ? 1 : limits.batchSize;
+        if (waiting.size() < needed || inFlight.size() >= MAX_BATCHES) {
             return List.of();
         }
         var batch = new ArrayList<Queued<Q>>();
         while (batch.size() < limits.batchSize && !waiting.isEmpty()) {
             batch.add(waiting.remove());
         }
-        inFlight = batch;
+        inFlight.add(batch);
         return batch;
     }
 
@@ -142,7 +161,7 @@ final class LeaseBatcher<Q> {
         var known = results.filter(list -> list.size() == batch.size());
         boolean stopped;
         synchronized (this) {
-            inFlight = List.of();
+            inFlight.remove(batch);
             stopped = closed;
             if (known.isPresent()) {
                 count -= batch.size();

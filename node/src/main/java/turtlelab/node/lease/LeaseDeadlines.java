@@ -24,7 +24,7 @@ final class LeaseDeadlines {
     private static final int SWEEP_SLACK = 1024;
 
     private final TimeSource time;
-    private final long graceNanos;
+
     private final Map<Long, Countdown> byId = new ConcurrentHashMap<>();
 
     // Confined to the expiry thread.
@@ -32,14 +32,8 @@ final class LeaseDeadlines {
     private @Nullable LeaseView tracked;
     private long nextNumber;
 
-    /**
-     * Creates an empty table.
-     *
-     * @param grace the delay between a lease's deadline and its revocation
-     */
-    LeaseDeadlines(TimeSource time, Duration grace) {
+    LeaseDeadlines(TimeSource time) {
         this.time = time;
-        this.graceNanos = grace.toNanos();
     }
 
     /** Resets a lease to its full TTL; false if it has expired. */
@@ -76,7 +70,7 @@ final class LeaseDeadlines {
         var due = new ArrayList<Long>();
         while (leases != null && due.size() < limit) {
             var next = queue.peek();
-            if (next == null || now - next.deadline < graceNanos) {
+            if (next == null || now - next.deadline <= 0) {
                 break;
             }
             queue.remove();

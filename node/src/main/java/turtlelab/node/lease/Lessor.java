@@ -150,9 +150,12 @@ public final class Lessor implements AutoCloseable {
 
     /** Resets a lease to its full TTL, on the leader. */
     public CompletableFuture<LeaseResult> keepAlive(long id) {
-        return primary.tryKeepAlive(id)
-                .map(CompletableFuture::completedFuture)
-                .orElseGet(() -> keepAlives.submit(id));
+        return keepAlives.submit(id);
+    }
+
+    /** Whether a stream may add keepalives before its earlier ones are answered. */
+    public boolean hasSpareCapacity() {
+        return keepAlives.pendingCount() < LeaseBatcher.MAX_WAITING / 2;
     }
 
     /** Gets the remaining TTL of a lease from the leader. */

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiFunction;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.RaftRole;
@@ -20,14 +19,10 @@ import turtlelab.node.state.lease.Lease;
 /**
  * The leader's part of the lessor: it serves lease requests and expires leases.
  *
- * <p>A keepalive acknowledged by a deposed leader would be lost on the new one. So leadership is
- * confirmed by ReadIndex (one heartbeat round, shared by all requests), unless a quorum confirmed
- * it within the last {@link #CONFIRMATION_WINDOW}. That is far less than an election timeout,
- * during which followers elect no other leader. To cover a leadership transfer in that window, a
- * new leader delays expiry by the same time.
+ * <p>Every response waits for a ReadIndex, which concurrent requests share. So a deposed leader
+ * acknowledges no keepalive, and a revocation that any member has acknowledged is applied here.
  */
 final class PrimaryLessor {
-    static final Duration CONFIRMATION_WINDOW = Duration.ofMillis(100);
 
     /** Per proposal. Ten proposals a second give etcd's 1000 revocations a second. */
     private static final int MAX_EXPIRED = 100;
@@ -49,20 +44,12 @@ final class PrimaryLessor {
         if (change.role() != RaftRole.LEADER) {
             termLeases = null;
         } else if (current == null || current.term() != change.term()) {
-            termLeases = new LeaderTermLeases(change.term(), time, CONFIRMATION_WINDOW);
+            termLeases = new LeaderTermLeases(change.term(), time);
         }
     }
 
     boolean isLeader() {
         return termLeases != null;
-    }
-
-    /** Renews a lease if that needs no confirmation by a quorum; otherwise empty. */
-    Optional<LeaseResult> tryKeepAlive(long id) {
-        var current = termLeases;
-        return current != null && current.isConfirmedWithin(CONFIRMATION_WINDOW) && find(id) != null
-                ? Optional.of(renew(current, id))
-                : Optional.empty();
     }
 
     /** Keeps leases alive; empty when this member does not lead. */
@@ -132,22 +119,15 @@ final class PrimaryLessor {
         if (current == null) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        Supplier<List<LeaseResult>> all =
-                () -> ids.stream().map(id -> handler.apply(current, id)).toList();
-        if (current.isConfirmedWithin(CONFIRMATION_WINDOW)
-                && ids.stream().allMatch(id -> find(id) != null)) {
-            return CompletableFuture.completedFuture(Optional.of(all.get()));
-        }
-        var startedAt = time.nanos();
         return replica.readIndex()
                 .thenApply(
-                        point -> {
-                            if (!point.confirmed() || termLeases != current) {
-                                return Optional.empty();
-                            }
-                            current.confirmed(startedAt);
-                            return Optional.of(all.get());
-                        });
+                        point ->
+                                point.confirmed() && termLeases == current
+                                        ? Optional.of(
+                                                ids.stream()
+                                                        .map(id -> handler.apply(current, id))
+                                                        .toList())
+                                        : Optional.empty());
     }
 
     private LeaseResult renew(LeaderTermLeases current, long id) {

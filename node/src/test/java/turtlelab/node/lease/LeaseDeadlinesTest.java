@@ -11,11 +11,11 @@ import turtlelab.node.state.lease.LeaseStore;
 import turtlelab.node.storage.Storage;
 
 class LeaseDeadlinesTest {
-    private static final Duration GRACE = Duration.ofMillis(100);
+    private static final Duration TICK = Duration.ofMillis(100);
 
     private final LeaseStore leases = new LeaseStore(Storage.inMemory().table("leases"));
     private final ManualNodeTime time = new ManualNodeTime();
-    private final LeaseDeadlines leaseDeadlines = new LeaseDeadlines(time, GRACE);
+    private final LeaseDeadlines leaseDeadlines = new LeaseDeadlines(time);
 
     @Test
     void aDueLeaseIsReturnedAgainUntilItIsRevoked() {
@@ -24,10 +24,10 @@ class LeaseDeadlinesTest {
         time.advance(Duration.ofSeconds(6));
         assertThat(leaseDeadlines.due(10)).containsExactly(1L);
         assertThat(leaseDeadlines.due(10)).isEmpty();
-        time.advance(GRACE);
+        time.advance(TICK);
         assertThat(leaseDeadlines.due(10)).containsExactly(1L);
         leases.revoke(1, _ -> {});
-        time.advance(GRACE);
+        time.advance(TICK);
         assertThat(leaseDeadlines.due(10)).isEmpty();
     }
 

@@ -53,7 +53,7 @@ class LessorTest {
         advance(Duration.ofSeconds(10));
         lessor.tick();
         assertThat(leases()).containsExactly(7L);
-        advance(PrimaryLessor.CONFIRMATION_WINDOW);
+        advance(Duration.ofMillis(1));
         lessor.tick();
         assertThat(leases()).isEmpty();
         assertThat(lessor.expired()).isEqualTo(1);
@@ -125,19 +125,9 @@ class LessorTest {
         lessor.grant(7, 10, AuthInfo.ANONYMOUS).join();
         assertThat(lessor.keepAlive(7).join()).isEqualTo(running(10, 10));
         replica.holdReads();
-        advance(PrimaryLessor.CONFIRMATION_WINDOW.minusMillis(1));
-        assertThat(lessor.keepAlive(7)).isCompletedWithValue(running(10, 10));
-        advance(Duration.ofMillis(1));
+
         assertThat(lessor.keepAlive(7)).isNotDone();
         assertThat(lessor.timeToLive(7, false)).isNotDone();
-    }
-
-    @Test
-    void aNewLeaderAcknowledgesNoKeepaliveBeforeAQuorumConfirmsIt() {
-        lead();
-        lessor.grant(7, 10, AuthInfo.ANONYMOUS).join();
-        replica.holdReads();
-        assertThat(lessor.keepAlive(7)).isNotDone();
     }
 
     @Test

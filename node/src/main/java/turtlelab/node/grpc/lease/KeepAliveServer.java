@@ -1,6 +1,11 @@
 package turtlelab.node.grpc.lease;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.grpc.Metadata;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import turtlelab.api.LeaseKeepAliveRequest;
 import turtlelab.api.LeaseKeepAliveResponse;
 import turtlelab.node.grpc.EtcdError;
@@ -15,11 +20,14 @@ import turtlelab.node.state.auth.AuthInfo;
 import turtlelab.node.state.auth.RequiredPermission;
 
 /**
- * A server for lease keepalive streams. It handles one request at a time, and none while the client
- * is not reading responses, so a client holds at most two messages in memory.
+ * A server for lease keepalive streams. It reads ahead, so that the leases of one stream share
+ * their round trip to a quorum, and responds in order. It reads nothing while the client is not
+ * reading responses.
  */
 public final class KeepAliveServer
         implements StreamServer<LeaseKeepAliveRequest, LeaseKeepAliveResponse> {
+    private static final int MAX_READ_AHEAD = 2048;
+
     private final AuthGuard guard;
     private final Lessor lessor;
     private final ResponseHeaders headers;
@@ -36,12 +44,22 @@ public final class KeepAliveServer
         return new Stream(sink, guard.authenticate(metadata));
     }
 
+    /** A keepalive whose response has not been sent. */
+    private record Pending(long id, CompletableFuture<LeaseResult> result) {}
+
     private final class Stream implements StreamListener<LeaseKeepAliveRequest> {
         private final ResponseSink<LeaseKeepAliveResponse> sink;
         private final AuthInfo auth;
-        private boolean inProgress;
-        private boolean clientIsSlow;
-        private boolean halfClosed;
+
+        @GuardedBy("this")
+        private final Deque<Pending> pending = new ArrayDeque<>();
+
+        @GuardedBy("this")
+        private boolean isRequested = true;
+
+        /** What ends the call after the last pending response. */
+        @GuardedBy("this")
+        private @Nullable Runnable end;
 
         Stream(ResponseSink<LeaseKeepAliveResponse> sink, AuthInfo auth) {
             this.auth = auth;
@@ -52,41 +70,61 @@ public final class KeepAliveServer
         public void request(LeaseKeepAliveRequest request) {
             var refusal = guard.check(auth, new RequiredPermission.OfLease(request.getID()));
             if (refusal.isPresent()) {
-                sink.fail(refusal.get());
+                endWith(() -> sink.fail(refusal.get()));
                 return;
             }
+            var result = lessor.keepAlive(request.getID());
             synchronized (this) {
-                inProgress = true;
+                isRequested = false;
+                pending.addLast(new Pending(request.getID(), result));
+                advance();
             }
-            var _ =
-                    lessor.keepAlive(request.getID())
-                            .thenAccept(it -> respond(request.getID(), it));
+            var _ = result.thenRun(this::advance);
         }
 
         @Override
-        public synchronized void halfClosed() {
-            halfClosed = true;
-            if (!inProgress) {
-                sink.end();
-            }
+        public void halfClosed() {
+            endWith(sink::end);
         }
 
         @Override
-        public synchronized void ready() {
-            if (clientIsSlow) {
-                requestNext();
+        public void ready() {
+            advance();
+        }
+
+        private synchronized void endWith(Runnable action) {
+            if (end == null) {
+                end = action;
+            }
+            advance();
+        }
+
+        /** Sends the responses that are next in order, and asks for another request. */
+        private synchronized void advance() {
+            while (!pending.isEmpty() && pending.getFirst().result().isDone()) {
+                var next = pending.removeFirst();
+                respond(next.id(), next.result().join());
+            }
+            if (end != null) {
+                if (pending.isEmpty()) {
+                    end.run();
+                }
+            } else if (!isRequested
+                    && sink.isReady()
+                    && (pending.isEmpty()
+                            || (pending.size() < MAX_READ_AHEAD && lessor.hasSpareCapacity()))) {
+                isRequested = true;
+                sink.requestMore(1);
             }
         }
 
-        private synchronized void respond(long id, LeaseResult result) {
+        private void respond(long id, LeaseResult result) {
             switch (result) {
                 case LeaseResult.Alive(var left, _, _) -> send(id, left);
                 case LeaseResult.NotFound _ -> send(id, 0);
                 case LeaseResult.Failed(var reason) -> sink.fail(EtcdError.of(reason));
                 case LeaseResult.TimedOut _ -> sink.fail(EtcdError.TIMED_OUT);
             }
-            inProgress = false;
-            requestNext();
         }
 
         private void send(long id, long ttl) {
@@ -96,15 +134,6 @@ public final class KeepAliveServer
                             .setID(id)
                             .setTTL(ttl)
                             .build());
-        }
-
-        private void requestNext() {
-            clientIsSlow = !sink.isReady();
-            if (halfClosed) {
-                sink.end();
-            } else if (!clientIsSlow) {
-                sink.requestMore(1);
-            }
         }
     }
 }
