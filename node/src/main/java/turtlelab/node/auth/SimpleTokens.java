@@ -2,6 +2,7 @@ package turtlelab.node.auth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
@@ -34,6 +35,8 @@ public final class SimpleTokens implements TokenProvider {
     private final Duration ttl;
     private final TimeSource time;
     private final SecureRandom random = new SecureRandom();
+
+    @GuardedBy("this")
     private final SequencedMap<Bytes, Login> logins = new LinkedHashMap<>();
 
     private record Login(AuthInfo authInfo, long expiryNanos) {}

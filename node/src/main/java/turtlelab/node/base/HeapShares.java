@@ -4,7 +4,8 @@ package turtlelab.node.base;
  * The heap's memory budgets, in one place so that they add up. Of 32 parts:
  *
  * <ul>
- *   <li>16 for the index of all keys. Writes beyond that are rejected, so that little else grows.
+ *   <li>16 for the index of all keys, the leases and the v2 tree. Writes beyond that are rejected,
+ *       so that little else grows.
  *   <li>5 for responses, from when they are read until they are sent.
  *   <li>4 for requests, from their first bytes until they are applied: their commands are what
  *       consensus holds uncommitted, and what it gets from a leader ({@code RaftLimits}, {@code
@@ -14,15 +15,33 @@ package turtlelab.node.base;
  *   <li>3 for the program itself, which takes 13 MB.
  * </ul>
  *
- * <p>The state file's page cache takes two more parts, and uncommitted changes one, briefly three:
- * no cluster fills all other budgets at the same time.
+ * <p>The state file's page cache takes two more parts, users and roles one, and uncommitted changes
+ * one, briefly three: no cluster fills all other budgets at the same time.
  *
  * <p>The process may use as much again off-heap: three quarters for long keys, the rest for socket
  * and file buffers.
  */
 public final class HeapShares {
     /** Beyond this the process would spend all its time in garbage collection. */
-    public static final long KEYS = part(16);
+    public static final long DATA = part(16);
+
+    /**
+     * The data beyond which v2 writes are rejected. Its values are on the heap without the index's
+     * slack, and on a small heap the program itself takes more than its parts.
+     */
+    public static final long V2_DATA = Math.max(part(4), DATA - (12 << 20));
+
+    /** The part of the data for the v2 event history. */
+    public static final long V2_HISTORY = Math.min(part(2), 16 << 20);
+
+    /** What proposals in flight may add to the data; they were admitted before it was full. */
+    public static final long GROWTH_IN_FLIGHT = part(2);
+
+    /** The users and roles of both APIs. */
+    public static final long ACCOUNTS = part(1);
+
+    /** The objects that a request becomes while it is parsed. */
+    public static final long PARSING = part(4);
 
     /** Long keys, stored off-heap. */
     public static final long OFF_HEAP_KEYS = part(24);

@@ -46,6 +46,18 @@ public enum EtcdError {
     ANSWERS_CROWDED(
             RESOURCE_EXHAUSTED,
             "too many large responses in flight; retry later (writes were applied)"),
+    READS_CROWDED(RESOURCE_EXHAUSTED, "too many large responses in flight; retry later"),
+    TOO_MANY_ELEMENTS(
+            RESOURCE_EXHAUSTED,
+            "request has too many elements; split it, or raise the heap (TURTLED_HEAP)"),
+    V2_FULL(
+            RESOURCE_EXHAUSTED,
+            "no memory for more v2 keys; delete some, or raise the heap (TURTLED_HEAP)"),
+    ACCOUNTS_FULL(
+            RESOURCE_EXHAUSTED,
+            "no memory for more users, roles or permissions; delete some, or raise the heap"
+                    + " (TURTLED_HEAP)"),
+    TOO_MANY_ALARMS(RESOURCE_EXHAUSTED, "too many alarms; disarm some"),
 
     MEMBER_EXISTS(FAILED_PRECONDITION, "member ID already exist"),
     PEER_URL_EXISTS(FAILED_PRECONDITION, "Peer URLs already exists"),
@@ -157,6 +169,9 @@ public enum EtcdError {
             case ANSWER_TOO_LARGE -> ANSWER_TOO_LARGE;
             case ANSWERS_CROWDED -> ANSWERS_CROWDED;
             case NO_SPACE -> NO_SPACE;
+            case V2_FULL -> V2_FULL;
+            case ACCOUNTS_FULL -> ACCOUNTS_FULL;
+            case TOO_MANY_ALARMS -> TOO_MANY_ALARMS;
             case CORRUPT -> CORRUPT;
             case MEMBER_NOT_FOUND -> MEMBER_NOT_FOUND;
             case USER_EMPTY -> USER_EMPTY;

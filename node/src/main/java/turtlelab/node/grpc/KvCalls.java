@@ -221,7 +221,7 @@ final class KvCalls {
                         granted ->
                                 granted
                                         ? retryWithBudget(share, read.apply(share), read)
-                                        : completed(rpcResult),
+                                        : completed(RpcResult.<A>failed(EtcdError.READS_CROWDED)),
                         readers);
     }
 

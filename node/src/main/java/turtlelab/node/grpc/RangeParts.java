@@ -1,7 +1,10 @@
 package turtlelab.node.grpc;
 
+import com.google.protobuf.CodedOutputStream;
 import java.util.Iterator;
+import java.util.concurrent.atomic.LongAdder;
 import turtlelab.api.RangeResponse;
+import turtlelab.node.state.mvcc.KeyValue;
 import turtlelab.node.state.mvcc.RangeScan;
 
 /**
@@ -17,18 +20,18 @@ public record RangeParts(RangeScan.Open scan) implements Iterable<RangeResponse>
     @Override
     public Iterator<RangeResponse> iterator() {
         return new Iterator<>() {
-            private int next;
+            private final Iterator<KeyValue> keys = scan.iterator();
 
             @Override
             public boolean hasNext() {
-                return next < scan.size();
+                return keys.hasNext();
             }
 
             @Override
             public RangeResponse next() {
                 var part = RangeResponse.newBuilder();
                 for (long bytes = 0; bytes < PART_BYTES && hasNext(); ) {
-                    var kv = ResponseMapper.keyValue(scan.keyValues().apply(next++));
+                    var kv = ResponseMapper.keyValue(keys.next());
                     part.addKvs(kv);
                     bytes += kv.getSerializedSize();
                 }
@@ -39,10 +42,13 @@ public record RangeParts(RangeScan.Open scan) implements Iterable<RangeResponse>
 
     /** The encoded size of all parts; reads them once. */
     public long serializedSize() {
-        long size = 0;
-        for (var part : this) {
-            size += part.getSerializedSize();
-        }
-        return size;
+        var size = new LongAdder();
+        scan.forEachUnordered(
+                it ->
+                        size.add(
+                                CodedOutputStream.computeMessageSize(
+                                        RangeResponse.KVS_FIELD_NUMBER,
+                                        ResponseMapper.keyValue(it))));
+        return size.sum();
     }
 }

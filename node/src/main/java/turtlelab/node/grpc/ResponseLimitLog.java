@@ -12,7 +12,9 @@ public final class ResponseLimitLog {
 
     /** Logs the error if a larger heap would have prevented it; returns it. */
     public static EtcdError note(String call, EtcdError error) {
-        if (error == EtcdError.ANSWER_TOO_LARGE || error == EtcdError.ANSWERS_CROWDED) {
+        if (error == EtcdError.ANSWER_TOO_LARGE
+                || error == EtcdError.ANSWERS_CROWDED
+                || error == EtcdError.READS_CROWDED) {
             LOG.warn(
                     ("%s was refused: one response may hold %d MiB in memory, and all together"
                                     + " %d MiB; raise TURTLED_HEAP (`heap:` in lab.yaml)")

@@ -1,5 +1,6 @@
 package turtlelab.node.grpc;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -46,10 +47,19 @@ public final class ResponseMemoryPool {
 
     /** The memory reservation of one call's response. */
     public final class Share implements MemoryReservation {
+        @GuardedBy("this")
         private long used;
+
+        @GuardedBy("this")
         private long counted;
+
+        @GuardedBy("this")
         private boolean closed;
+
+        @GuardedBy("this")
         private Optional<RangeParts> parts = Optional.empty();
+
+        @GuardedBy("this")
         private @Nullable CompletableFuture<Boolean> timeout;
 
         @Override
@@ -67,6 +77,12 @@ public final class ResponseMemoryPool {
             }
             used = want;
             return true;
+        }
+
+        /** Leaves a third of the pool to the responses that need it. */
+        @Override
+        public boolean tryReserveSpare(long more) {
+            return memory.used() + more <= memory.capacity() / 3 * 2 && tryReserve(more);
         }
 
         /**

@@ -34,6 +34,7 @@ final class CommitScheduler implements AutoCloseable {
     private final DurationHistogram syncs = DurationHistogram.ofDisk();
     private volatile Storage storage;
     private volatile boolean broken;
+    private volatile long lastCommitNanos;
     private long committedAt;
     private long syncedAt;
     private long committedIndex;
@@ -71,13 +72,22 @@ final class CommitScheduler implements AutoCloseable {
                 || (index > committedIndex && time.nanos() - committedAt >= COMMIT_NANOS);
     }
 
+    /**
+     * Whether the changes are too large to wait for the end of the batch. Apply thread.
+     *
+     * @param unsavedBytes those that are not in the tables yet; saving copies them
+     */
+    boolean isOverdue(long unsavedBytes) {
+        return 2 * unsavedBytes + storage.uncommittedBytes() >= 2 * HeapShares.UNCOMMITTED;
+    }
+
     /** Commits, and has it synced when that is due. Apply thread. */
     void commit(SnapshotMetadata mark) {
         long from = time.nanos();
         unsyncedBytes += storage.uncommittedBytes();
         storage.commit(mark);
         committedAt = time.nanos();
-        commits.add(committedAt - from);
+        lastCommitNanos = committedAt - from;
         committedIndex = mark.index();
         if (isSyncDue() && syncing.compareAndSet(false, true)) {
             syncIndex = mark.index();
@@ -102,6 +112,7 @@ final class CommitScheduler implements AutoCloseable {
         return storage.durable().index();
     }
 
+    /** The commits that were synced, with their sync: every commit of etcd's includes one. */
     DurationHistogram commits() {
         return commits;
     }
@@ -138,7 +149,9 @@ final class CommitScheduler implements AutoCloseable {
             try (var _ = file.pin()) {
                 long from = time.nanos();
                 file.sync();
-                syncs.add(time.nanos() - from);
+                long took = time.nanos() - from;
+                syncs.add(took);
+                commits.add(lastCommitNanos + took);
             } catch (StorageRetiredException retired) {
                 throw retired;
             } catch (RuntimeException e) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.zip.Checksum;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.state.KvCounters;
@@ -11,6 +12,7 @@ import turtlelab.node.state.KvHash;
 import turtlelab.node.state.MemberTable;
 import turtlelab.node.state.ReplicatedState;
 import turtlelab.node.state.ResponseBudget;
+import turtlelab.node.state.StateMemory;
 import turtlelab.node.state.StateView;
 import turtlelab.node.state.alarm.RaisedAlarm;
 import turtlelab.node.state.auth.Accounts;
@@ -32,24 +34,41 @@ import turtlelab.node.storage.StorageRetiredException;
  */
 final class CurrentState implements StateView {
     private final ApplyNotifier published = new ApplyNotifier();
-    private volatile ReplicatedState state;
+
+    /** A {@link ReplicatedState}, or a {@link LoadingState} while that is replaced. */
+    private volatile StateView state;
 
     CurrentState(ReplicatedState state) {
         this.state = state;
     }
 
+    /** Waits while the state is being replaced. */
     ReplicatedState get() {
-        return state;
+        var now = state;
+        return now instanceof LoadingState loading ? loading.await() : (ReplicatedState) now;
     }
 
-    void replace(ReplicatedState next) {
-        state = next;
+    boolean isLoading() {
+        return state instanceof LoadingState;
+    }
+
+    /** Lets go of the state, and only then loads the next. Apply thread. */
+    void replace(Supplier<ReplicatedState> loader) {
+        var loading = LoadingState.after(get());
+        state = loading;
+        try {
+            var next = loader.get();
+            state = next;
+            loading.next().complete(next);
+        } finally {
+            loading.next().completeExceptionally(new StorageRetiredException()); // if it failed
+        }
         published.signal();
     }
 
     /** Makes everything up to a log index visible to readers, and notifies the listeners. */
     void publish(long appliedIndex) {
-        state.publish(appliedIndex);
+        get().publish(appliedIndex);
         published.signal();
     }
 
@@ -61,7 +80,7 @@ final class CurrentState implements StateView {
     /** Reads the newest state, and again when it was replaced meanwhile. */
     <T> T read(Function<ReplicatedState, T> reading) {
         while (true) {
-            var now = state;
+            var now = get();
             try {
                 return reading.apply(now);
             } catch (StorageRetiredException retired) {
@@ -118,6 +137,11 @@ final class CurrentState implements StateView {
     }
 
     @Override
+    public StateMemory memory() {
+        return state.memory();
+    }
+
+    @Override
     public StoreSize size() {
         return state.size();
     }
@@ -126,27 +150,33 @@ final class CurrentState implements StateView {
     private final class CurrentKv implements KvView {
         @Override
         public long revision() {
-            return state.kv().revision();
+            var now = state;
+            return now instanceof LoadingState it ? it.counters().revision() : now.kv().revision();
         }
 
         @Override
         public long compactedRevision() {
-            return state.kv().compactedRevision();
+            var now = state;
+            return now instanceof LoadingState it
+                    ? it.counters().compactedRevision()
+                    : now.kv().compactedRevision();
         }
 
         @Override
         public int keys() {
-            return state.kv().keys();
+            var now = state;
+            return now instanceof LoadingState it ? it.counters().keys() : now.kv().keys();
         }
 
         @Override
         public KeyMemory memory() {
-            return state.kv().memory();
+            return state.memory().index();
         }
 
         @Override
         public KvCounters counters() {
-            return state.kv().counters();
+            var now = state;
+            return now instanceof LoadingState it ? it.counters().kv() : now.kv().counters();
         }
 
         @Override

@@ -28,7 +28,6 @@ import turtlelab.node.consensus.StateMachine;
 import turtlelab.node.replica.codec.CommandCodec;
 import turtlelab.node.replica.maintenance.DirectMemory;
 import turtlelab.node.replica.maintenance.Maintenance;
-import turtlelab.node.replica.maintenance.QuotaMonitor;
 import turtlelab.node.replica.maintenance.StoreMaintenance;
 import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.Command;
@@ -62,7 +61,8 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
     private final ProposalTracker tracker;
     private final ReadIndexBatcher reads;
     private final StoreMaintenance maintenance;
-    private final QuotaMonitor quota;
+    private final CommandAdmission admission;
+    private final KvStore.Limits limits;
     private final PeriodicTask timer;
     private final Proposer proposer;
     private final V2EventPublisher v2Events = new V2EventPublisher();
@@ -83,10 +83,12 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
         this.settings = settings;
         this.commits = new CommitScheduler(storage, workers, time, settings.fatal());
         this.completions = new CompletionExecutor(workers);
-        var limits =
+        this.limits =
                 new KvStore.Limits(
                         this::writePart, ReplicaSettings.MAX_RESPONSE_BYTES, new DirectMemory());
-        this.state = new CurrentState(ReplicatedState.open(storage, limits));
+        this.recovered = SnapshotConversions.appliedState(storage.metadata());
+        this.applied = recovered;
+        this.state = new CurrentState(load(storage));
         this.applyMetrics = new ApplyMetrics(time);
         this.leaderTracker = new LeaderTracker(time.ofCluster());
         this.tracker = new ProposalTracker(settings.self(), leaderTracker, completions);
@@ -96,11 +98,7 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
         this.proposer = new Proposer(settings, tracker, state);
         var access = new ReplicaMaintenanceAccess(this, commits, state, leaderTracker);
         this.maintenance = new StoreMaintenance(access, workers, time);
-        this.quota = new QuotaMonitor(settings.self(), settings.limits(), access, this::execute);
-        this.recovered = SnapshotConversions.appliedState(storage.metadata());
-        this.applied = recovered;
-        state.get().setMembers(SnapshotConversions.members(applied.membership()));
-        state.get().publish(applied.index());
+        this.admission = new CommandAdmission(settings, proposer, access);
         reads.appliedUpTo(applied.index());
         this.timer = workers.periodic("replica-timer", TICK, this::tick);
     }
@@ -108,8 +106,10 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
     private void tick() {
         tracker.tick();
         reads.tick();
-        maintenance.tick();
-        quota.tick();
+        if (!state.isLoading()) {
+            maintenance.tick();
+            admission.tick();
+        }
     }
 
     /** Takes over a storage, which it closes at the end. */
@@ -178,14 +178,7 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
 
     @Override
     public CompletableFuture<Outcome> execute(Command command, ResponseBudget budget) {
-        var refusal = ProposalTracker.validate(command);
-        if (refusal.isPresent()) {
-            return CompletableFuture.completedFuture(proposer.refused(refusal.get()));
-        }
-        var full = quota.rejection(command);
-        return full.isPresent()
-                ? full.get().thenApply(proposer::refused)
-                : proposer.propose(command, budget);
+        return admission.execute(command, budget);
     }
 
     @Override
@@ -249,6 +242,9 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
             applyCommand(entry);
         }
         applied = new AppliedState(entry.position(), applied.membership());
+        if (commits.isOverdue(state.get().unsavedBytes())) {
+            commit();
+        }
     }
 
     /** {@link #applied} refers to the previous entry until this one is done. */
@@ -376,13 +372,20 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
 
     /** Apply thread, while nothing is applied. */
     private void install(RaftSnapshotMeta mark, Storage next) {
-        var snapshot = state.get().successor(next);
         applied = new AppliedState(mark.position(), mark.membership());
-        snapshot.setMembers(SnapshotConversions.members(applied.membership()));
-        snapshot.publish(applied.index());
-        state.replace(snapshot);
-        commits.replace(next);
+        state.replace(
+                () -> {
+                    commits.replace(next);
+                    return load(next);
+                });
         v2Events.replaced();
         reads.appliedUpTo(applied.index());
+    }
+
+    private ReplicatedState load(Storage storage) {
+        var loaded = ReplicatedState.open(storage, limits);
+        loaded.setMembers(SnapshotConversions.members(applied.membership()));
+        loaded.publish(applied.index());
+        return loaded;
     }
 }

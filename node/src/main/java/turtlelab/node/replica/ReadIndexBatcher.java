@@ -1,5 +1,6 @@
 package turtlelab.node.replica;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,13 +23,24 @@ final class ReadIndexBatcher {
     private final CompletionExecutor completions;
     private volatile boolean anyConfirmed;
     private final long timeoutNanos;
+
+    @GuardedBy("this")
     private final PriorityQueue<Confirmed> confirmed =
             new PriorityQueue<>((one, other) -> Long.compare(one.index, other.index));
+
+    @GuardedBy("this")
     private List<Reader> queued = new ArrayList<>();
+
+    @GuardedBy("this")
     private @Nullable Round inFlight;
+
+    @GuardedBy("this")
     private int readers;
+
     private final LongAdder slow = new LongAdder();
     private final LongAdder failed = new LongAdder();
+
+    @GuardedBy("this")
     private long applied;
 
     private record Reader(CompletableFuture<Outcome.ReadIndex> future, long deadline) {}
@@ -220,6 +232,7 @@ final class ReadIndexBatcher {
         complete(round.readers, refusal(refusal));
     }
 
+    @GuardedBy("this")
     private void requeue(Round round) {
         queued.addAll(round.readers);
         inFlight = null;

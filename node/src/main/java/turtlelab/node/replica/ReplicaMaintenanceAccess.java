@@ -2,6 +2,7 @@ package turtlelab.node.replica;
 
 import turtlelab.node.replica.maintenance.MaintenanceAccess;
 import turtlelab.node.state.ReplicatedState;
+import turtlelab.node.state.StateView;
 import turtlelab.node.storage.StateSnapshotReader;
 import turtlelab.node.storage.Storage;
 
@@ -15,6 +16,11 @@ record ReplicaMaintenanceAccess(
     @Override
     public ReplicatedState state() {
         return current.get();
+    }
+
+    @Override
+    public StateView view() {
+        return current;
     }
 
     @Override

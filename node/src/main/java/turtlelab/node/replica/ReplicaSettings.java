@@ -43,7 +43,7 @@ public record ReplicaSettings(
     static final long MAX_RESPONSE_BYTES = HeapShares.MAX_RESPONSE;
 
     private static final KeyMemory MAX_KEY_MEMORY =
-            new KeyMemory(HeapShares.KEYS, HeapShares.OFF_HEAP_KEYS);
+            new KeyMemory(HeapShares.DATA, HeapShares.OFF_HEAP_KEYS);
 
     /** With etcd's default for the size of a command. */
     public ReplicaSettings(

@@ -22,6 +22,12 @@ public enum Rejection {
     /** The shared response budget is exhausted. A write has still been applied. */
     ANSWERS_CROWDED,
     NO_SPACE,
+    /**
+     * This member has no memory left for v2 keys; decided before the proposal, like the next two.
+     */
+    V2_FULL,
+    ACCOUNTS_FULL,
+    TOO_MANY_ALARMS,
     CORRUPT,
     MEMBER_NOT_FOUND,
     MEMBER_EXISTS,

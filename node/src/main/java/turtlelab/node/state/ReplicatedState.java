@@ -4,7 +4,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import turtlelab.node.state.alarm.AlarmStore;
 import turtlelab.node.state.alarm.RaisedAlarm;
 import turtlelab.node.state.auth.AccountRows;
@@ -34,6 +33,8 @@ import turtlelab.node.storage.Storage;
  * reach the tables immediately or on {@link #save}, which must precede every storage commit.
  */
 public final class ReplicatedState implements StateView {
+    static final String V2_NODES = "v2.nodes";
+
     private final Storage storage;
     private final LeaseStore leases;
     private final KvStore kv;
@@ -46,11 +47,11 @@ public final class ReplicatedState implements StateView {
     private final AuthStore accounts;
     private volatile Published published;
 
-    private ReplicatedState(Storage storage, Function<LeaseStore, KvStore> opening) {
+    private ReplicatedState(Storage storage, KvStore.Limits limits) {
         this.storage = storage;
         this.leases = new LeaseStore(storage.table(LeaseStore.TABLE));
-        this.kv = opening.apply(leases);
-        this.v2Entries = new V2TableStore(storage.table("v2.nodes"));
+        this.kv = KvStore.open(storage, leases, limits);
+        this.v2Entries = new V2TableStore(storage.table(V2_NODES));
         this.v2Events = new V2TableStore(storage.table("v2.events"));
         this.v2 = V2Tree.load(v2Entries, v2Events);
         this.v2Auth = new V2AuthStore(new V2TableStore(storage.table("v2.auth")));
@@ -72,14 +73,7 @@ public final class ReplicatedState implements StateView {
      *     represents the state before the current command
      */
     public static ReplicatedState open(Storage storage, KvStore.Limits limits) {
-        return new ReplicatedState(storage, leases -> KvStore.open(storage, leases, limits));
-    }
-
-    /**
-     * Loads the state that replaces this one, with the same limits. This one must no longer change.
-     */
-    public ReplicatedState successor(Storage next) {
-        return new ReplicatedState(next, leases -> kv.successor(next, leases));
+        return new ReplicatedState(storage, limits);
     }
 
     /**
@@ -190,6 +184,11 @@ public final class ReplicatedState implements StateView {
         v2.save(v2Entries, v2Events);
     }
 
+    /** About how many bytes the next {@link #save} writes. Apply thread. */
+    public long unsavedBytes() {
+        return v2.unsavedBytes();
+    }
+
     /** A hash checkpoint after the last applied entry. Apply thread. */
     public HashCheckpoint checkpoint(long index) {
         return new HashCheckpoint(
@@ -270,6 +269,11 @@ public final class ReplicatedState implements StateView {
     }
 
     @Override
+    public StateMemory memory() {
+        return published.memory;
+    }
+
+    @Override
     public StoreSize size() {
         var size = storage.size();
         return new StoreSize(size.allocated(), size.inUse());
@@ -289,7 +293,12 @@ public final class ReplicatedState implements StateView {
                 v2Auth.view(),
                 members.table(),
                 members.clusterVersion(),
-                alarms.list());
+                alarms.list(),
+                new StateMemory(
+                        kv.view().memory(),
+                        leases.heapBytes(),
+                        v2.heapBytes(),
+                        accounts.current().heapBytes() + v2Auth.heapBytes()));
     }
 
     private record Published(
@@ -299,5 +308,6 @@ public final class ReplicatedState implements StateView {
             V2AuthView v2Auth,
             MemberTable members,
             String clusterVersion,
-            List<RaisedAlarm> alarms) {}
+            List<RaisedAlarm> alarms,
+            StateMemory memory) {}
 }

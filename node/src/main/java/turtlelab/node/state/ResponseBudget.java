@@ -14,4 +14,9 @@ public interface ResponseBudget {
 
     /** Reserves more bytes of keys and values; false if they do not fit. Never blocks. */
     boolean tryReserve(long bytes);
+
+    /** As {@link #tryReserve}, for memory that only makes a response faster. */
+    default boolean tryReserveSpare(long bytes) {
+        return tryReserve(bytes);
+    }
 }

@@ -43,6 +43,9 @@ public interface StateView {
     /** Position of the last entry in this state. */
     long appliedIndex();
 
+    /** The memory that the state takes on this member. */
+    StateMemory memory();
+
     /** Size of the state's file in bytes: allocated, and in use. */
     StoreSize size();
 

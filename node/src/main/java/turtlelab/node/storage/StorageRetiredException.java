@@ -4,7 +4,7 @@ package turtlelab.node.storage;
 public final class StorageRetiredException extends IllegalStateException {
     private static final long serialVersionUID = 1;
 
-    StorageRetiredException() {
+    public StorageRetiredException() {
         super("this storage is closed");
     }
 }

@@ -93,6 +93,14 @@ class EtcdErrorTest {
             UNIMPLEMENTED etcdserver: not supported by this node
             RESOURCE_EXHAUSTED etcdserver: too many large responses in flight; retry later\
              (writes were applied)
+            RESOURCE_EXHAUSTED etcdserver: too many large responses in flight; retry later
+            RESOURCE_EXHAUSTED etcdserver: request has too many elements; split it, or raise the\
+             heap (TURTLED_HEAP)
+            RESOURCE_EXHAUSTED etcdserver: no memory for more v2 keys; delete some, or raise the\
+             heap (TURTLED_HEAP)
+            RESOURCE_EXHAUSTED etcdserver: no memory for more users, roles or permissions; delete\
+             some, or raise the heap (TURTLED_HEAP)
+            RESOURCE_EXHAUSTED etcdserver: too many alarms; disarm some
             INTERNAL grpc: error unmarshalling request
             INTERNAL etcdserver: internal error
             """;

@@ -128,7 +128,7 @@ class ManyResponsesTest {
         var first = unread();
         var second = unread();
         var third = read(range("k"));
-        assertThat(failure(third)).hasMessageContaining(OVERLOADED);
+        assertThat(failure(third)).hasMessageEndingWith("in flight; retry later");
         first.cancel();
         second.cancel();
     }

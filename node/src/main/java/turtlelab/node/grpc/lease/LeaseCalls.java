@@ -12,6 +12,7 @@ import turtlelab.api.LeaseRevokeResponse;
 import turtlelab.api.LeaseStatus;
 import turtlelab.api.LeaseTimeToLiveRequest;
 import turtlelab.api.LeaseTimeToLiveResponse;
+import turtlelab.node.base.HeapShares;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.ResponseHeaders;
 import turtlelab.node.grpc.RpcResult;
@@ -25,6 +26,9 @@ import turtlelab.node.state.mvcc.KeyRange;
 /** The unary calls of etcd's Lease service. */
 public final class LeaseCalls {
     private static final int NO_LEASE = -1;
+
+    /** A follower gets the names as Base64 text, which takes several times their length. */
+    private static final long MAX_LISTED_KEY_BYTES = HeapShares.MAX_RESPONSE / 4;
 
     private final AuthGuard guard;
     private final Lessor lessor;
@@ -73,6 +77,10 @@ public final class LeaseCalls {
 
     public CompletableFuture<RpcResult<LeaseTimeToLiveResponse>> timeToLive(
             LeaseTimeToLiveRequest request, AuthInfo auth) {
+        var lease = guard.replica().state().leases().find(request.getID());
+        if (request.getKeys() && lease != null && lease.keyBytes() > MAX_LISTED_KEY_BYTES) {
+            return CompletableFuture.completedFuture(RpcResult.failed(EtcdError.ANSWER_TOO_LARGE));
+        }
         return lessor.timeToLive(request.getID(), request.getKeys())
                 .thenApplyAsync(
                         result ->

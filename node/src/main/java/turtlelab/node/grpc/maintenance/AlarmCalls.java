@@ -74,6 +74,7 @@ final class AlarmCalls {
         return switch (outcome) {
             case Outcome.Applied(ApplyResult.Alarmed(var alarms), _, _) ->
                     RpcResult.ok(message(alarms));
+            case Outcome.Applied(ApplyResult.Refused(var why), _, _) -> RpcResult.refused(why);
             case Outcome.Applied(var other, _, _) ->
                     throw new IllegalStateException(
                             "unexpected result of an alarm command: " + other);

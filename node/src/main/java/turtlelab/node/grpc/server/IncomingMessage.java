@@ -2,11 +2,14 @@ package turtlelab.node.grpc.server;
 
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Message;
+import io.grpc.KnownLength;
 import io.grpc.MethodDescriptor;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
 import turtlelab.node.grpc.EtcdError;
+import turtlelab.node.listener.admission.RequestBudget;
 
 /**
  * A parsed request or a parse error. An exception from the marshaller would end the call with a
@@ -45,20 +48,36 @@ sealed interface IncomingMessage<Q extends Message> {
         private static final int MAX_BUFFER_BYTES = 4096;
 
         @Override
-        @SuppressWarnings("unchecked") // A parser returns its prototype's type.
         public IncomingMessage<Q> parse(InputStream stream) {
             try {
-                // Most requests are far smaller than protobuf's default buffer.
-                int bufferBytes =
-                        Math.clamp(stream.available(), MIN_BUFFER_BYTES, MAX_BUFFER_BYTES);
-                var input = CodedInputStream.newInstance(stream, bufferBytes);
-                input.setRecursionLimit(MAX_DEPTH);
-                var message = (Q) prototype.getParserForType().parseFrom(input);
-                input.checkLastTagWas(0);
-                return new Parsed<>(message);
+                if (stream instanceof KnownLength
+                        && stream.available() <= RequestBudget.SMALL_BYTES) {
+                    return read(stream);
+                }
+                var replayable =
+                        stream.markSupported()
+                                ? stream
+                                : new ByteArrayInputStream(stream.readAllBytes());
+                replayable.mark(Integer.MAX_VALUE);
+                if (!FieldCounter.fitsInMemory(replayable, prototype.getDescriptorForType())) {
+                    return new Unreadable<>(EtcdError.TOO_MANY_ELEMENTS);
+                }
+                replayable.reset();
+                return read(replayable);
             } catch (IOException e) {
                 return new Unreadable<>(error(e));
             }
+        }
+
+        @SuppressWarnings("unchecked") // A parser returns its prototype's type.
+        private Parsed<Q> read(InputStream stream) throws IOException {
+            // Most requests are far smaller than protobuf's default buffer.
+            int bufferBytes = Math.clamp(stream.available(), MIN_BUFFER_BYTES, MAX_BUFFER_BYTES);
+            var input = CodedInputStream.newInstance(stream, bufferBytes);
+            input.setRecursionLimit(MAX_DEPTH);
+            var message = (Q) prototype.getParserForType().parseFrom(input);
+            input.checkLastTagWas(0);
+            return new Parsed<>(message);
         }
 
         @Override

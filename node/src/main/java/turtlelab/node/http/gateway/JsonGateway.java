@@ -196,7 +196,7 @@ public final class JsonGateway {
                 respond(request, await(call, message, request.headerMap(), limit));
             }
         } catch (BadJsonException e) {
-            fail(request, Status.Code.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
+            fail(request, e.code(), String.valueOf(e.getMessage()));
         }
     }
 

@@ -3,7 +3,6 @@ package turtlelab.node.http.gateway;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -13,6 +12,8 @@ import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import turtlelab.node.base.JsonTrees;
+import turtlelab.node.grpc.EtcdError;
 
 /**
  * A parser for gateway requests that accepts exactly what etcd does: names in either case style
@@ -21,14 +22,23 @@ import org.jspecify.annotations.Nullable;
  * ignored; an empty body is an empty message. Protobuf's own parser accepts more (URL-safe base64).
  */
 final class JsonRequest {
-    private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private JsonRequest() {}
 
     /** Reads a body into a message of the method's request type. */
     static <Q extends Message> Q read(byte[] body, MethodDescriptor<Q, ?> method)
             throws BadJsonException {
-        return read(tree(body), method);
+        try {
+            return JsonTrees.parse(body, tree -> read(tree, method));
+        } catch (JsonTrees.TooLargeException _) {
+            throw new BadJsonException(EtcdError.TOO_MANY_ELEMENTS);
+        } catch (JsonEOFException _) {
+            throw new BadJsonException("unexpected EOF");
+        } catch (JsonProcessingException e) {
+            throw new BadJsonException(JsonTrees.describe(e));
+        } catch (IOException e) {
+            throw new BadJsonException(String.valueOf(e.getMessage()));
+        }
     }
 
     /** Converts parsed JSON to a message of the method's request type. */
@@ -45,18 +55,6 @@ final class JsonRequest {
             fill(into, node);
         }
         return (Q) into.build();
-    }
-
-    private static JsonNode tree(byte[] body) throws BadJsonException {
-        try {
-            return JSON.readTree(body);
-        } catch (JsonEOFException _) {
-            throw new BadJsonException("unexpected EOF");
-        } catch (JsonProcessingException e) {
-            throw new BadJsonException(e.getOriginalMessage());
-        } catch (IOException e) {
-            throw new BadJsonException(String.valueOf(e.getMessage()));
-        }
     }
 
     private static void fill(Message.Builder into, JsonNode object) throws BadJsonException {

@@ -15,6 +15,7 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import turtlelab.node.base.JsonTrees;
 
 /** The requests in the body of a streaming call: a sequence of JSON objects. */
 final class RequestStream<Q extends Message> {
@@ -54,7 +55,7 @@ final class RequestStream<Q extends Message> {
         } catch (JsonEOFException _) {
             throw new BadJsonException("unexpected EOF");
         } catch (JsonProcessingException e) {
-            throw new BadJsonException(e.getOriginalMessage());
+            throw new BadJsonException(JsonTrees.describe(e));
         } catch (TooLongException _) {
             throw new BadJsonException("a request of a stream is larger than " + MAX_REQUEST_BYTES);
         }

@@ -3,15 +3,14 @@ package turtlelab.node.http.v2;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import turtlelab.node.base.JsonTrees;
 
 /** The body {@code {"peerURLs":["http://host:port"]}}, read as leniently as Go does. */
 sealed interface PeerUrlsBody {
-    ObjectMapper JSON = new ObjectMapper();
 
     /** The URLs, not yet validated; empty if the body has none. */
     record Urls(List<String> urls) implements PeerUrlsBody {}
@@ -21,11 +20,11 @@ sealed interface PeerUrlsBody {
 
     static PeerUrlsBody read(byte[] body) throws IOException {
         try {
-            return of(JSON.readTree(body));
+            return JsonTrees.parse(body, PeerUrlsBody::of);
         } catch (JsonEOFException e) {
             return new Malformed("unexpected end of JSON input");
         } catch (JsonProcessingException e) {
-            return new Malformed("the body is not JSON: " + e.getOriginalMessage());
+            return new Malformed("the body is not JSON: " + JsonTrees.describe(e));
         }
     }
 

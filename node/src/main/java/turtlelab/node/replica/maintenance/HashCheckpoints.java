@@ -1,5 +1,7 @@
 package turtlelab.node.replica.maintenance;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.lang.ref.SoftReference;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -17,7 +19,11 @@ final class HashCheckpoints {
     private static final int MAX_WAITING = 64;
     private static final int TIMEOUT_SECONDS = 5;
 
-    private final TreeMap<Long, HashCheckpoint> checkpoints = new TreeMap<>();
+    /** Soft, since each keeps a version of the whole v2 tree on the heap. */
+    @GuardedBy("this")
+    private final TreeMap<Long, SoftReference<HashCheckpoint>> checkpoints = new TreeMap<>();
+
+    @GuardedBy("this")
     private final TreeMap<Long, CompletableFuture<Optional<HashCheckpoint>>> awaited =
             new TreeMap<>();
 
@@ -34,7 +40,7 @@ final class HashCheckpoints {
     /** Stores the checkpoint and returns the waiters that are now due. */
     private synchronized Map<Long, CompletableFuture<Optional<HashCheckpoint>>> store(
             HashCheckpoint checkpoint) {
-        checkpoints.put(checkpoint.index(), checkpoint);
+        checkpoints.put(checkpoint.index(), new SoftReference<>(checkpoint));
         if (checkpoints.size() > MAX_RETAINED) {
             checkpoints.pollFirstEntry();
         }
@@ -46,10 +52,11 @@ final class HashCheckpoints {
 
     /** The checkpoint after an entry; empty if there is none, or on timeout. */
     synchronized CompletableFuture<Optional<HashCheckpoint>> at(long index) {
-        var checkpoint = checkpoints.get(index);
+        var stored = checkpoints.get(index);
         var isOver = !checkpoints.isEmpty() && checkpoints.lastKey() > index;
-        if (checkpoint != null || isOver || awaited.size() >= MAX_WAITING) {
-            return CompletableFuture.completedFuture(Optional.ofNullable(checkpoint));
+        if (stored != null || isOver || awaited.size() >= MAX_WAITING) {
+            return CompletableFuture.completedFuture(
+                    Optional.ofNullable(stored).map(SoftReference::get));
         }
         return awaited.computeIfAbsent(index, this::await).copy();
     }

@@ -1,6 +1,7 @@
 package turtlelab.node.replica.maintenance;
 
 import turtlelab.node.state.ReplicatedState;
+import turtlelab.node.state.StateView;
 import turtlelab.node.storage.StateSnapshotReader;
 import turtlelab.node.storage.Storage;
 
@@ -8,6 +9,11 @@ import turtlelab.node.storage.Storage;
 public interface MaintenanceAccess {
     /** Any thread. */
     ReplicatedState state();
+
+    /** As {@link #state}, but its counters do not wait while a snapshot is loaded. */
+    default StateView view() {
+        return state();
+    }
 
     /** Any thread. */
     Storage storage();

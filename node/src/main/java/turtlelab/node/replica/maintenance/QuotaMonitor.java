@@ -16,8 +16,8 @@ import turtlelab.node.state.alarm.RaisedAlarm;
 import turtlelab.node.state.mvcc.index.KeyMemory;
 
 /**
- * A monitor of this member's backend quota and key memory. A command that would exceed them is not
- * proposed; the alarm it raises then rejects such commands on every member, including those in
+ * A monitor of this member's backend quota and memory for data. A command that would exceed them is
+ * not proposed; the alarm it raises then rejects such commands on every member, including those in
  * flight. Thread-safe.
  *
  * <p>The quota counts live data as of the last commit: freed space is reusable without
@@ -37,9 +37,9 @@ public final class QuotaMonitor {
      * The quotas.
      *
      * @param fileBytes live data in the state file; negative for no limit
-     * @param keys memory for all keys in the history
+     * @param data memory for the keys in the history, the leases and the v2 tree
      */
-    public record Limits(long fileBytes, KeyMemory keys) {}
+    public record Limits(long fileBytes, KeyMemory data) {}
 
     /**
      * Creates a monitor.
@@ -63,7 +63,7 @@ public final class QuotaMonitor {
      */
     public Optional<CompletableFuture<Rejection>> rejection(Command command) {
         var cost = QuotaCost.of(command);
-        if (cost == 0 || fits(cost)) {
+        if (cost == 0 || fits(cost, !QuotaCost.isGrant(command))) {
             return Optional.empty();
         }
         return Optional.of(
@@ -80,13 +80,15 @@ public final class QuotaMonitor {
             return;
         }
         warned.set(false);
-        if (!fits(0) && raising.compareAndSet(false, true)) {
+        if (!fits(0, true) && raising.compareAndSet(false, true)) {
             var _ = raiseAlarm().thenRun(() -> raising.set(false));
         }
     }
 
-    private boolean fits(long cost) {
-        return fitsFile(cost) && (!keys().exceeds(limits.keys) || isWaitingForARevision());
+    private boolean fits(long cost, boolean makesRevision) {
+        return fitsFile(cost)
+                && (!replica.view().memory().data().exceeds(limits.data)
+                        || (makesRevision && isWaitingForARevision()));
     }
 
     /**
@@ -94,7 +96,7 @@ public final class QuotaMonitor {
      * a newer revision, so one more write must be allowed.
      */
     private boolean isWaitingForARevision() {
-        var kv = replica.state().kv();
+        var kv = replica.view().kv();
         return kv.compactedRevision() == kv.revision();
     }
 
@@ -102,12 +104,8 @@ public final class QuotaMonitor {
         return limits.fileBytes < 0 || replica.storage().liveBytes() + cost <= limits.fileBytes;
     }
 
-    private KeyMemory keys() {
-        return replica.state().kv().memory();
-    }
-
     private boolean isRaised() {
-        return replica.state().alarms().contains(alarm);
+        return replica.view().alarms().contains(alarm);
     }
 
     private CompletableFuture<Outcome> raiseAlarm() {
@@ -118,17 +116,20 @@ public final class QuotaMonitor {
     }
 
     private void logWarning() {
-        var keys = keys();
-        if (keys.exceeds(limits.keys)) {
+        var memory = replica.view().memory();
+        if (memory.data().exceeds(limits.data)) {
             LOG.warn(
-                    "no space: the {} keys in the history use {} MB of heap (limit {}) and {} MB"
-                        + " off-heap (limit {}); compact and disarm the alarm, or give this member"
-                        + " a larger heap (TURTLED_HEAP)",
-                    replica.state().kv().keys(),
-                    keys.heapBytes() >> 20,
-                    limits.keys.heapBytes() >> 20,
-                    keys.offHeapBytes() >> 20,
-                    limits.keys.offHeapBytes() >> 20);
+                    "no space: the {} keys in the history use {} MB of heap, leases {} MB and v2"
+                        + " keys {} MB (limit {} together), and long keys {} MB off-heap (limit"
+                        + " {}); delete or revoke some, compact and disarm the alarm, or give this"
+                        + " member a larger heap (TURTLED_HEAP)",
+                    replica.view().kv().keys(),
+                    memory.index().heapBytes() >> 20,
+                    memory.leaseBytes() >> 20,
+                    memory.v2Bytes() >> 20,
+                    limits.data.heapBytes() >> 20,
+                    memory.index().offHeapBytes() >> 20,
+                    limits.data.offHeapBytes() >> 20);
         } else {
             LOG.warn(
                     "no space: the state file has reached its quota of {} bytes; compact and disarm"

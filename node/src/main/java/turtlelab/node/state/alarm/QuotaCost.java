@@ -36,6 +36,13 @@ public final class QuotaCost {
         };
     }
 
+    /** Whether it grants a lease, which takes space without making a revision. */
+    public static boolean isGrant(Command command) {
+        return command instanceof Command.Authenticated(_, var inner)
+                ? isGrant(inner)
+                : command instanceof Command.GrantLease;
+    }
+
     private static long of(Operation operation) {
         return switch (operation) {
             case Operation.Put put -> KEY_VALUE_BYTES + put.key().length() + put.value().length();

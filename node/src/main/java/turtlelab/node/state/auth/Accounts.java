@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import turtlelab.node.base.Bytes;
+import turtlelab.node.base.HeapShares;
 
 /** An immutable snapshot of all users and roles. */
 public final class Accounts {
@@ -14,10 +15,18 @@ public final class Accounts {
     public static final String ROOT = "root";
 
     static final Comparator<String> BY_BYTES = Comparator.comparing(Bytes::utf8);
+    private static final int ACCOUNT_BYTES = 256;
+    private static final int ITEM_BYTES = 128;
+
+    /** Many users may share a large role, and each has a scope of its own. */
+    private static final long MAX_CACHED_RANGES = HeapShares.ACCOUNTS / ITEM_BYTES;
+
     private final Header header;
     private final Map<String, AuthUser> users;
     private final Map<String, List<Permission>> roles;
     private final Map<String, Scope> scopes = new ConcurrentHashMap<>();
+    private long cachedRanges;
+    private final long heapBytes;
 
     /**
      * The global auth settings.
@@ -35,6 +44,16 @@ public final class Accounts {
         this.header = header;
         this.users = Map.copyOf(users);
         this.roles = Map.copyOf(roles);
+        this.heapBytes =
+                users.entrySet().stream().mapToLong(it -> bytesOf(it.getKey(), it.getValue())).sum()
+                        + roles.entrySet().stream()
+                                .mapToLong(it -> bytesOf(it.getKey(), it.getValue()))
+                                .sum();
+    }
+
+    /** The estimated heap use. */
+    public long heapBytes() {
+        return heapBytes;
     }
 
     public boolean enabled() {
@@ -83,17 +102,43 @@ public final class Accounts {
     }
 
     Scope scope(String name, AuthUser user) {
-        return scopes.computeIfAbsent(
-                name,
-                _ -> new Scope(ranges(user, Permission::reads), ranges(user, Permission::writes)));
+        var cached = scopes.get(name);
+        return cached == null ? newScope(name, user) : cached;
+    }
+
+    private synchronized Scope newScope(String name, AuthUser user) {
+        if (cachedRanges > MAX_CACHED_RANGES) {
+            scopes.clear();
+            cachedRanges = 0;
+        }
+        var scope = new Scope(ranges(user, Permission::reads), ranges(user, Permission::writes));
+        scopes.put(name, scope);
+        return scope;
     }
 
     private KeyRangeSet ranges(AuthUser user, Predicate<Permission> kind) {
-        return new KeyRangeSet(
+        var ranges =
                 user.roles().stream()
                         .flatMap(it -> roles.getOrDefault(it, List.of()).stream())
                         .filter(kind)
                         .map(Permission::range)
-                        .toList());
+                        .toList();
+        cachedRanges += ranges.size();
+        return new KeyRangeSet(ranges);
+    }
+
+    private static long bytesOf(String name, AuthUser user) {
+        return ACCOUNT_BYTES
+                + 2L * name.length()
+                + user.roles().stream().mapToLong(it -> ITEM_BYTES + 2L * it.length()).sum();
+    }
+
+    private static long bytesOf(String role, List<Permission> permissions) {
+        return ACCOUNT_BYTES
+                + 2L * role.length()
+                + permissions.stream()
+                        .map(Permission::range)
+                        .mapToLong(it -> (long) ITEM_BYTES + it.key().length() + it.end().length())
+                        .sum();
     }
 }

@@ -13,6 +13,7 @@ public final class Lease {
     private final long id;
     private final long ttlSeconds;
     private final ConcurrentSkipListSet<Bytes> keys = new ConcurrentSkipListSet<>();
+    private volatile long keyBytes;
 
     Lease(long number, long id, long ttlSeconds) {
         this.number = number;
@@ -39,11 +40,24 @@ public final class Lease {
         return List.copyOf(keys);
     }
 
+    /** The total length of the attached keys; any thread. */
+    public long keyBytes() {
+        return keyBytes;
+    }
+
     void attach(Bytes key) {
         keys.add(key);
+        count(key.length());
     }
 
     void detach(Bytes key) {
         keys.remove(key);
+        count(-key.length());
+    }
+
+    /** Written by the apply thread alone. */
+    private void count(int more) {
+        var before = keyBytes;
+        keyBytes = before + more;
     }
 }

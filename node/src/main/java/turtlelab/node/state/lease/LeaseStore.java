@@ -32,6 +32,12 @@ public final class LeaseStore implements KvStore.LeaseTracker, LeaseView {
     /** The longest TTL, as in etcd: about 285 years. */
     public static final long MAX_TTL_SECONDS = 9_000_000_000L;
 
+    /** The heap that a lease takes, with its deadline at the leader. */
+    public static final int LEASE_BYTES = 448;
+
+    /** The heap that attaching a key takes, besides a copy of its name. */
+    public static final int ATTACHMENT_BYTES = 128;
+
     /** Histogram buckets from one to eight million seconds, as in etcd. */
     private static final int TTL_BOUNDS = 24;
 
@@ -41,6 +47,7 @@ public final class LeaseStore implements KvStore.LeaseTracker, LeaseView {
     private final Map<Bytes, Lease> byKey = new HashMap<>();
     private long nextNumber;
     private long checksum;
+    private long attachmentBytes;
     private final DurationHistogram ttls = DurationHistogram.from(1, TTL_BOUNDS);
     private volatile Counts counts = new Counts(0, 0, ttls);
 
@@ -105,9 +112,11 @@ public final class LeaseStore implements KvStore.LeaseTracker, LeaseView {
         if (last != next) {
             if (last != null) {
                 last.detach(key);
+                attachmentBytes -= ATTACHMENT_BYTES + key.length();
             }
             if (next != null) {
                 next.attach(key);
+                attachmentBytes += ATTACHMENT_BYTES + key.length();
             }
         }
     }
@@ -142,6 +151,11 @@ public final class LeaseStore implements KvStore.LeaseTracker, LeaseView {
         byId.put(id, lease);
         inOrder.put(lease.number(), lease);
         checksum += mixed(lease);
+    }
+
+    /** The estimated heap use. Apply thread. */
+    public long heapBytes() {
+        return (long) LEASE_BYTES * byId.size() + attachmentBytes;
     }
 
     /** An order-independent checksum of the granted ids and TTLs. Apply thread. */

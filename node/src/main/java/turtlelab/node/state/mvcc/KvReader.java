@@ -22,6 +22,11 @@ final class KvReader {
     /** The response bytes per version besides its key and value. */
     static final int OVERHEAD = 64;
 
+    /** A part of the memory that a range has reserved by the time that it is found to be large. */
+    private static final long MIN_BATCH_BYTES = 2 << 20;
+
+    private static final int BATCH_BYTES_PER_KEY = 256;
+
     private final KeyIndex index;
     private final RevisionTable revisionTable;
     private final ResponseBudget budget;
@@ -120,16 +125,25 @@ final class KvReader {
         try {
             var selection = select(range, window, Long.MAX_VALUE);
             var positions = selection.positions;
-            return budget.tryReserve((long) Long.BYTES * positions.length)
-                    ? new RangeScan.Open(
-                            selection.result(List.of()),
-                            positions.length,
-                            i -> versions.apply(positions[i]),
-                            pin)
-                    : new RangeScan.Refused(Rejection.ANSWERS_CROWDED);
+            if (!budget.tryReserve((long) Long.BYTES * positions.length)) {
+                return new RangeScan.Refused(Rejection.ANSWERS_CROWDED);
+            }
+            long batchBytes = reserveBatch(positions.length);
+            return new RangeScan.Open(
+                    selection.result(List.of()),
+                    () -> new VersionPrefetcher(positions, versions, batchBytes),
+                    pin);
         } catch (TooLargeException _) {
             return new RangeScan.Refused(Rejection.ANSWER_TOO_LARGE);
         }
+    }
+
+    /** A range of very many keys reads in larger batches, if other responses leave room. */
+    private long reserveBatch(int keys) {
+        long wanted = Math.min((long) keys * BATCH_BYTES_PER_KEY, bytesLeft / 2);
+        return wanted > MIN_BATCH_BYTES && budget.tryReserveSpare(wanted - MIN_BATCH_BYTES)
+                ? wanted
+                : MIN_BATCH_BYTES;
     }
 
     /** The packed revisions of a range's results, in their order. */

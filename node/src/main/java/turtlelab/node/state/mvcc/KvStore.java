@@ -92,19 +92,19 @@ public final class KvStore {
         default void deleted(Bytes key) {}
     }
 
-    private KvStore(Storage storage, LeaseTracker leaseTracker, Limits limits, KeyIndex index) {
+    private KvStore(Storage storage, LeaseTracker leaseTracker, Limits limits) {
         this.storage = storage;
         this.leaseTracker = leaseTracker;
         this.limits = limits;
         this.meta = storage.table(META);
-        this.index = index;
+        this.index = new KeyIndex(limits.keyAllocator);
         this.revisionTable = new RevisionTable(storage, REVISIONS, limits.partialFlush);
         this.sources = new KvReader.Sources(index, revisionTable, counts);
         this.compaction = new KvCompaction(index, revisionTable, storage::uncommittedBytes);
         this.hasher = new KvHasher(index, revisionTable);
         this.applied = new KvReader.Window(rebuildIndex(), number(COMPACTED, NEVER));
         this.published = applied;
-        index.releasePredecessor();
+
         if (number(REMOVED, NEVER) < applied.compacted()) {
             compaction.begin(applied.compacted());
         }
@@ -112,15 +112,7 @@ public final class KvStore {
 
     /** Opens the store in its tables of the storage, reading every version once. */
     public static KvStore open(Storage storage, LeaseTracker leaseTracker, Limits limits) {
-        return new KvStore(storage, leaseTracker, limits, new KeyIndex(limits.keyAllocator));
-    }
-
-    /**
-     * Opens the store that replaces this one, which must no longer change. The two share their
-     * common long keys, since two copies might not fit in memory.
-     */
-    public KvStore successor(Storage next, LeaseTracker leaseTracker) {
-        return new KvStore(next, leaseTracker, limits, index.successor());
+        return new KvStore(storage, leaseTracker, limits);
     }
 
     /** A store without leases and without bounds. */

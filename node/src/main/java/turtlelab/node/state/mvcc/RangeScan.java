@@ -1,7 +1,9 @@
 package turtlelab.node.state.mvcc;
 
+import java.util.Iterator;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import turtlelab.node.state.Rejection;
 import turtlelab.node.storage.StoragePin;
 
@@ -10,12 +12,33 @@ public sealed interface RangeScan {
     /**
      * An open range. It can be read any number of times until it is closed, also after a
      * compaction.
-     *
-     * @param summary the result without its keys
-     * @param size the number of keys to return
      */
-    record Open(KvResult.Ranged summary, int size, IntFunction<KeyValue> keyValues, StoragePin pin)
-            implements RangeScan, AutoCloseable {
+    final class Open implements RangeScan, AutoCloseable, Iterable<KeyValue> {
+        private final KvResult.Ranged summary;
+        private final Supplier<VersionPrefetcher> versions;
+        private final StoragePin pin;
+
+        Open(KvResult.Ranged summary, Supplier<VersionPrefetcher> versions, StoragePin pin) {
+            this.summary = summary;
+            this.versions = versions;
+            this.pin = pin;
+        }
+
+        /** The result without its keys. */
+        public KvResult.Ranged summary() {
+            return summary;
+        }
+
+        @Override
+        public Iterator<KeyValue> iterator() {
+            return versions.get();
+        }
+
+        /** Visits all keys in no particular order, which is much faster. */
+        public void forEachUnordered(Consumer<KeyValue> visitor) {
+            versions.get().forEachUnordered(visitor);
+        }
+
         @Override
         public void close() {
             pin.close();

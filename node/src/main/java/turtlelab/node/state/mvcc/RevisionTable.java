@@ -103,10 +103,13 @@ final class RevisionTable {
         return stored == null ? null : decode(packed, stored.asByteBuffer(), withValue);
     }
 
-    /** A loader of the versions that exist now, unaffected by later compactions. */
-    LongFunction<KeyValue> frozen(boolean withValues) {
+    /** A loader of the stored versions that exist now, unaffected by later compactions. */
+    LongFunction<Bytes> frozen(boolean withValues) {
         var content = table.frozen();
-        return packed -> decode(packed, content.apply(tableKey(packed)).asByteBuffer(), withValues);
+        return packed -> {
+            var stored = content.apply(tableKey(packed));
+            return withValues ? stored : put(decode(packed, stored.asByteBuffer(), false));
+        };
     }
 
     /** Visits every version in order, without values. */

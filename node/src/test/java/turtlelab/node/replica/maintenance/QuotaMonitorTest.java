@@ -178,4 +178,30 @@ class QuotaMonitorTest {
         @Override
         public void sync() {}
     }
+
+    @Test
+    void leasesAndTheirKeysTakeMemory() {
+        apply(new Command.GrantLease(7, 60));
+        apply(
+                new Command.Write(
+                        new Operation.Put(
+                                Bytes.utf8("k".repeat(60_000)),
+                                Bytes.EMPTY,
+                                7,
+                                false,
+                                false,
+                                false)));
+        assertThat(guard.rejection(put("more"))).isPresent();
+        apply(new Command.RevokeLease(7));
+        assertThat(state.memory().leaseBytes()).isZero();
+    }
+
+    @Test
+    void aCompactionAtTheNewestRevisionAdmitsNoMoreLeases() {
+        apply(new Command.Compact(state.kv().revision()));
+        for (int id = 1; id <= 1_000; id++) {
+            apply(new Command.GrantLease(id, 60));
+        }
+        assertThat(guard.rejection(new Command.GrantLease(1_001, 60))).isPresent();
+    }
 }

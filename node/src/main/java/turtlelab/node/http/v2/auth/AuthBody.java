@@ -2,13 +2,13 @@ package turtlelab.node.http.v2.auth;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import turtlelab.node.base.JsonTrees;
 import turtlelab.node.state.v2.auth.V2Permissions;
 
 /**
@@ -16,7 +16,6 @@ import turtlelab.node.state.v2.auth.V2Permissions;
  * nulls.
  */
 final class AuthBody {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final JsonNode root;
 
@@ -35,8 +34,8 @@ final class AuthBody {
 
     static AuthBody read(byte[] body) throws IOException, InvalidException {
         try {
-            var root = JSON.readTree(body);
-            if (root == null || !(root.isObject() || root.isNull())) {
+            var root = JsonTrees.<JsonNode, InvalidException>parse(body, tree -> tree);
+            if (!(root.isObject() || root.isNull())) {
                 throw new InvalidException();
             }
             return new AuthBody(root);

@@ -2,6 +2,7 @@ package turtlelab.node.http.v2.auth;
 
 import io.javalin.http.Context;
 import java.util.List;
+import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.http.v2.wire.RaftFailures;
 import turtlelab.node.http.v2.wire.ReplicaFutures;
 import turtlelab.node.http.v2.wire.V2Replies;
@@ -10,7 +11,6 @@ import turtlelab.node.replica.Outcome.Reason;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.Command;
-import turtlelab.node.state.Rejection;
 import turtlelab.node.state.v2.auth.V2AuthCommand;
 import turtlelab.node.state.v2.auth.V2AuthResult;
 
@@ -43,9 +43,8 @@ record V2AuthProposer(Replica replica) {
         switch (outcome) {
             case Outcome.Applied(ApplyResult.V2Auth(var answer), _, _) ->
                     sendResult(ctx, command, answer);
-            case Outcome.Applied(ApplyResult.Refused(var why), _, _)
-                    when why == Rejection.REQUEST_TOO_LARGE ->
-                    V2Replies.message(ctx, 400, "etcdserver: request is too large");
+            case Outcome.Applied(ApplyResult.Refused(var why), _, _) ->
+                    V2Replies.message(ctx, 400, EtcdError.of(why).text());
             case Outcome.Applied(var other, _, _) -> V2Replies.message(ctx, 500, other.toString());
             case Outcome.NotApplied(var reason) ->
                     V2Replies.message(ctx, 500, RaftFailures.text(reason));

@@ -3,18 +3,22 @@ package turtlelab.node.http.v2.keys;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import turtlelab.node.http.v2.wire.V2EventJson;
 import turtlelab.node.http.v2.wire.V2Replies;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.v2.V2Code;
 import turtlelab.node.state.v2.V2Result;
 
-/**
- * The response to a keys request: status, etcd's headers and body.
- *
- * @param body JSON
- */
-public record KeysReply(int status, Map<String, String> headers, String body) {
+/** The response to a keys request: status, etcd's headers and body. */
+public record KeysReply(int status, Map<String, String> headers, Body body) {
+
+    /** JSON that is produced as it is sent, since a listing may be as large as the tree. */
+    public interface Body {
+        /** Passes long text on in parts, and returns the rest. */
+        String write(Consumer<String> overflow);
+    }
+
     /** The response for a result of the v2 store. */
     static KeysReply result(
             Replica replica, V2Result result, boolean noValueOnSuccess, Instant now) {
@@ -26,7 +30,9 @@ public record KeysReply(int status, Map<String, String> headers, String body) {
                 yield new KeysReply(
                         event.created() ? 201 : 200,
                         headers,
-                        brief ? V2EventJson.actionOnly(event) : V2EventJson.of(event, now));
+                        brief
+                                ? _ -> V2EventJson.actionOnly(event)
+                                : overflow -> V2EventJson.write(event, now, overflow));
             }
             case V2Result.Error error -> error(replica, error);
             case V2Result.Expired _ ->
@@ -48,7 +54,7 @@ public record KeysReply(int status, Map<String, String> headers, String body) {
         var headers = new LinkedHashMap<String, String>();
         headers.put(V2Replies.CLUSTER_ID, replica.clusterId().hex());
         headers.put("X-Etcd-Index", Long.toString(error.index()));
-        return new KeysReply(status(error.code()), headers, V2EventJson.of(error));
+        return new KeysReply(status(error.code()), headers, _ -> V2EventJson.of(error));
     }
 
     private static boolean mayBeBrief(V2Result.Event event) {

@@ -1,8 +1,11 @@
 package turtlelab.node.http.v2.keys;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.http.v2.keys.KeysService.Response;
 import turtlelab.node.http.v2.watch.V2WatchService;
@@ -12,7 +15,6 @@ import turtlelab.node.http.v2.wire.GoForm;
 import turtlelab.node.http.v2.wire.HttpResource;
 import turtlelab.node.http.v2.wire.ReplicaFutures;
 import turtlelab.node.http.v2.wire.V2Callers;
-import turtlelab.node.http.v2.wire.V2Replies;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.v2.V2WatchFilter;
 import turtlelab.node.state.v2.V2WatchResult;
@@ -69,9 +71,28 @@ public final class KeysRoutes {
                         query == null ? "" : query));
     }
 
-    private static void send(Context ctx, KeysReply reply) {
+    private static void send(Context ctx, KeysReply reply) throws IOException {
         reply.headers().forEach(ctx::header);
-        V2Replies.json(ctx, reply.status(), reply.body());
+        ctx.status(reply.status()).header("Content-Type", "application/json");
+        try {
+            var rest = reply.body().write(part -> sendPart(ctx, part));
+            if (ctx.res().isCommitted()) {
+                sendPart(ctx, rest);
+            } else {
+                ctx.result(rest.getBytes(UTF_8));
+            }
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    private static void sendPart(Context ctx, String part) {
+        try {
+            ctx.res().getOutputStream().write(part.getBytes(UTF_8));
+            ctx.res().flushBuffer();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void watch(Context ctx, KeysRequest request) throws IOException {

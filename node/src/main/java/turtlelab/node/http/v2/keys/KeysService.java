@@ -5,6 +5,7 @@ import java.util.function.Supplier;
 import turtlelab.node.auth.V2Authorizer;
 import turtlelab.node.auth.V2Credentials;
 import turtlelab.node.base.TimeSource;
+import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.http.v2.wire.GoForm;
 import turtlelab.node.http.v2.wire.RaftFailures;
 import turtlelab.node.replica.Outcome;
@@ -12,7 +13,6 @@ import turtlelab.node.replica.Outcome.Reason;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.Command;
-import turtlelab.node.state.Rejection;
 import turtlelab.node.state.v2.V2Code;
 import turtlelab.node.state.v2.V2Command;
 import turtlelab.node.state.v2.V2Path;
@@ -153,10 +153,8 @@ public final class KeysService {
             case Outcome.Applied(ApplyResult.V2(var result), _, _) ->
                     KeysReply.result(
                             replica, result, request.flags().noValueOnSuccess(), time.now());
-            case Outcome.Applied(ApplyResult.Refused(var why), _, _)
-                    when why == Rejection.REQUEST_TOO_LARGE ->
-                    KeysReply.refused(
-                            replica, V2Code.INVALID_FORM, "etcdserver: request is too large");
+            case Outcome.Applied(ApplyResult.Refused(var why), _, _) ->
+                    KeysReply.refused(replica, V2Code.INVALID_FORM, EtcdError.of(why).text());
             case Outcome.Applied(var other, _, _) ->
                     throw new IllegalStateException("unexpected result of a v2 command: " + other);
             case Outcome.NotApplied(var refusal) ->

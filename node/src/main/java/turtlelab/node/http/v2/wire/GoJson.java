@@ -2,15 +2,29 @@ package turtlelab.node.http.v2.wire;
 
 import java.math.BigDecimal;
 import java.util.Collection;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A JSON writer that imitates Go's {@code encoding/json}: fields in the given order, HTML escaped.
  */
 public final class GoJson {
     private static final String HEX = "0123456789abcdef";
+    private static final int PART_CHARS = 32 << 10;
 
     private final StringBuilder text = new StringBuilder();
     private boolean first = true;
+    private final @Nullable Consumer<String> overflow;
+
+    /** A writer that keeps all its text. */
+    public GoJson() {
+        this(null);
+    }
+
+    /** A writer that passes long text on in parts; {@link #toString} is then the rest. */
+    GoJson(@Nullable Consumer<String> overflow) {
+        this.overflow = overflow;
+    }
 
     /** Opens an object; {@link #end} closes it. */
     public GoJson begin() {
@@ -124,24 +138,47 @@ public final class GoJson {
 
     private void quote(String value) {
         text.append('"');
-        for (int i = 0; i < value.length(); i++) {
-            char c = value.charAt(i);
-            switch (c) {
-                case '"', '\\' -> text.append('\\').append(c);
-                case '\n' -> text.append("\\n");
-                case '\r' -> text.append("\\r");
-                case '\t' -> text.append("\\t");
-                case '<', '>', '&', '\u2028', '\u2029' -> escape(c);
-                default -> {
-                    if (c < ' ') {
-                        escape(c);
-                    } else {
-                        text.append(c);
-                    }
-                }
+        for (int from = 0; from < value.length(); ) {
+            int end = Math.min(value.length(), from + PART_CHARS);
+            from = appendPlain(value, from, end);
+            if (from < end) {
+                appendEscaped(value.charAt(from++));
+            }
+            if (overflow != null
+                    && text.length() > PART_CHARS
+                    && !Character.isHighSurrogate(value.charAt(from - 1))) {
+                overflow.accept(text.toString());
+                text.setLength(0);
             }
         }
         text.append('"');
+    }
+
+    /** Appends the characters that need no escape, and returns the index after them. */
+    private int appendPlain(String value, int from, int end) {
+        int to = from;
+        while (to < end && isPlain(value.charAt(to))) {
+            to++;
+        }
+        text.append(value, from, to);
+        return to;
+    }
+
+    private static boolean isPlain(char c) {
+        return switch (c) {
+            case '"', '\\', '<', '>', '&', '\u2028', '\u2029' -> false;
+            default -> c >= ' ';
+        };
+    }
+
+    private void appendEscaped(char c) {
+        switch (c) {
+            case '"', '\\' -> text.append('\\').append(c);
+            case '\n' -> text.append("\\n");
+            case '\r' -> text.append("\\r");
+            case '\t' -> text.append("\\t");
+            default -> escape(c);
+        }
     }
 
     private void escape(char c) {

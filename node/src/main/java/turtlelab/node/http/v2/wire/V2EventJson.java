@@ -1,22 +1,30 @@
 package turtlelab.node.http.v2.wire;
 
 import java.time.Instant;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import turtlelab.node.state.v2.V2Result.Error;
 import turtlelab.node.state.v2.V2Result.Event;
 import turtlelab.node.state.v2.V2Result.Node;
 
 /** A serializer of v2 events and errors in etcd's JSON, with a trailing newline. */
 public final class V2EventJson {
-    private final GoJson json = new GoJson();
+    private final GoJson json;
     private final long nowMillis;
 
-    private V2EventJson(Instant now) {
+    private V2EventJson(GoJson json, Instant now) {
+        this.json = json;
         this.nowMillis = now.toEpochMilli();
     }
 
     /** Serializes an event. The remaining TTL is relative to {@code now}. */
     public static String of(Event event, Instant now) {
-        var writer = new V2EventJson(now);
+        return write(event, now, null);
+    }
+
+    /** As {@link #of(Event, Instant)}, but passes long text on in parts, and returns the rest. */
+    public static String write(Event event, Instant now, @Nullable Consumer<String> overflow) {
+        var writer = new V2EventJson(new GoJson(overflow), now);
         writer.json.begin().field("action", event.action().wireName());
         writer.node("node", event.node());
         if (event.previous() != null) {

@@ -23,13 +23,10 @@ public final class KeyIndex {
     private static final int ENTRY_BYTES = 88;
 
     private final KeyPool pool;
-    private @Nullable KeyIndex predecessor;
+
     private volatile KeyNode root = KeyNode.emptyLeaf();
     private volatile int keys;
     private volatile long heapBytes;
-
-    /** The off-heap size when a successor was created; negative until then. */
-    private volatile long frozenOffHeapBytes = -1;
 
     private final KeyNode[] path = new KeyNode[MAX_LEVELS];
     private final int[] steps = new int[MAX_LEVELS];
@@ -40,31 +37,7 @@ public final class KeyIndex {
      * @param allocator allocates memory for long keys
      */
     public KeyIndex(KeyAllocator allocator) {
-        this(new KeyPool(allocator), null);
-    }
-
-    private KeyIndex(KeyPool pool, @Nullable KeyIndex predecessor) {
-        this.pool = pool;
-        this.predecessor = predecessor;
-    }
-
-    /**
-     * An index that replaces this one, which must no longer change; they share common long keys.
-     * Fill it, then call {@link #releasePredecessor}.
-     */
-    public KeyIndex successor() {
-        frozenOffHeapBytes = pool.slabBytes();
-        return new KeyIndex(pool, this);
-    }
-
-    /** Releases the keys that only the predecessor had; its current readers can still use them. */
-    public void releasePredecessor() {
-        if (predecessor != null) {
-            for (var cursor = predecessor.after(null); cursor.next(); ) {
-                pool.release(cursor.name());
-            }
-            predecessor = null;
-        }
+        this.pool = new KeyPool(allocator);
     }
 
     /** How many keys it holds. Any thread. */
@@ -74,8 +47,7 @@ public final class KeyIndex {
 
     /** Its memory use. Any thread. */
     public KeyMemory memory() {
-        var last = frozenOffHeapBytes;
-        return new KeyMemory(heapBytes, last < 0 ? pool.slabBytes() : last);
+        return new KeyMemory(heapBytes, pool.slabBytes());
     }
 
     public @Nullable KeyHistory get(Bytes key) {
@@ -85,15 +57,6 @@ public final class KeyIndex {
         }
         var position = node.find(key.raw());
         return position < 0 ? null : node.history(position);
-    }
-
-    private @Nullable Object nameOf(byte[] key) {
-        var node = root;
-        while (!node.isLeaf()) {
-            node = node.child(node.childFor(key));
-        }
-        var position = node.find(key);
-        return position < 0 ? null : node.name(position);
     }
 
     /** The index takes ownership of the key's array. */
@@ -107,12 +70,7 @@ public final class KeyIndex {
             return;
         }
         var insertAt = -position - 1;
-        var name =
-                pool.store(
-                        key,
-                        predecessor == null || key.length < KeyPool.LONG_KEY_BYTES
-                                ? null
-                                : predecessor.nameOf(key));
+        var name = pool.store(key);
         count(1, heapBytes(name, history));
         var larger = leaf.with(insertAt, name, history);
         if (larger.size() <= NODE_CAPACITY) {

@@ -4,9 +4,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The key storage of a {@link KeyIndex}, or of two while one replaces the other. A short key is its
- * original array; a long one is a {@link OffHeapKey} while off-heap memory lasts, which spares the
- * garbage collector. They share no wrapper type, so a short key costs no extra object.
+ * The key storage of a {@link KeyIndex}. A short key is its original array; a long one is a {@link
+ * OffHeapKey} while off-heap memory lasts, which spares the garbage collector. They share no
+ * wrapper type, so a short key costs no extra object.
  *
  * <p>The apply thread writes and counts keys; any thread reads.
  */
@@ -64,23 +64,7 @@ final class KeyPool {
         return kept == null ? key : kept;
     }
 
-    /**
-     * As {@link #store(byte[])}, for a second index.
-     *
-     * @param known the key's stored form in the other index, if present
-     */
-    Object store(byte[] key, @Nullable Object known) {
-        if (key.length < LONG_KEY_BYTES || known == null) {
-            return store(key);
-        }
-        if (known instanceof OffHeapKey offHeap) {
-            liveBytes += offHeap.length();
-            offHeap.slab().share(offHeap);
-        }
-        return known;
-    }
-
-    /** Releases one index's reference to a key. */
+    /** Releases a key that the index has dropped. */
     void release(Object key) {
         if (key instanceof OffHeapKey offHeap) {
             liveBytes -= offHeap.length();

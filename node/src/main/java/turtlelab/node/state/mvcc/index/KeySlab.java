@@ -36,11 +36,6 @@ final class KeySlab {
         return added;
     }
 
-    /** Counts one more reference to a key. */
-    void share(OffHeapKey key) {
-        live += key.length();
-    }
-
     void release(OffHeapKey key) {
         live -= key.length();
     }

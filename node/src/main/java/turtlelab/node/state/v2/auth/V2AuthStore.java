@@ -28,6 +28,7 @@ public final class V2AuthStore {
     private boolean prepared;
     private int steps;
     private V2AuthView view;
+    private long heapBytes;
 
     /** Loads the accounts from a store. */
     public V2AuthStore(V2Store store) {
@@ -85,6 +86,11 @@ public final class V2AuthStore {
     /** Users and roles as they are now. */
     public V2AuthView view() {
         return view;
+    }
+
+    /** The estimated heap use. */
+    public long heapBytes() {
+        return heapBytes;
     }
 
     private V2AuthResult createUser(
@@ -241,6 +247,9 @@ public final class V2AuthStore {
     }
 
     private V2AuthView snapshot() {
+        heapBytes =
+                users.values().stream().mapToLong(V2AccountMemory::of).sum()
+                        + roles.values().stream().mapToLong(V2AccountMemory::of).sum();
         return new V2AuthView(
                 enabled,
                 Collections.unmodifiableSortedMap(new TreeMap<>(users)),

@@ -3,7 +3,9 @@ package turtlelab.node.state.v2.tree;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
+import turtlelab.node.base.HeapShares;
 import turtlelab.node.state.v2.V2Code;
+import turtlelab.node.state.v2.V2Memory;
 import turtlelab.node.state.v2.V2Result;
 import turtlelab.node.state.v2.V2Result.Event;
 import turtlelab.node.state.v2.V2Result.Node;
@@ -13,8 +15,7 @@ import turtlelab.node.state.v2.V2WatchResult;
 
 /**
  * A ring buffer of the newest v2 changes, one slot per index, at most a thousand as in etcd. It is
- * equal on all members and saved with the tree, so a member serves past events after a restart or
- * snapshot too.
+ * saved with the tree, so a member serves past events after a restart or snapshot too.
  *
  * <p>The apply thread writes; any thread reads through a {@link View}. Slots are immutable and hold
  * their index, so a reader detects an overwritten one.
@@ -23,25 +24,32 @@ public final class V2History {
     /** etcd's bound. */
     public static final int MAX_EVENTS = 1000;
 
-    /** turtled's own limit on the total characters of all values. */
-    public static final long MAX_CHARACTERS = 16 << 20;
+    /** turtled's own limit on the memory for all keys and values. */
+    public static final long MAX_BYTES = HeapShares.V2_HISTORY;
 
     private final @Nullable Slot[] ring = new @Nullable Slot[MAX_EVENTS];
     private long oldest = 1;
     private long newest;
-    private long characters;
+    private long heapBytes;
+    private long unsavedBytes;
     private long savedOldest = 1;
     private long savedNewest;
 
     /** An index and what happened at it; null for what does not concern keys, such as members. */
-    private record Slot(long index, @Nullable Event event) {
-        long characters() {
-            return event == null ? 0 : length(event.node()) + length(event.previous());
+    private record Slot(long index, @Nullable Event event, long bytes) {
+        Slot(long index, @Nullable Event event) {
+            this(
+                    index,
+                    event,
+                    event == null ? 0 : bytesOf(event.node()) + bytesOf(event.previous()));
         }
 
-        private static long length(@Nullable Node node) {
-            var value = node == null ? null : node.value();
-            return value == null ? 0 : value.length();
+        private static long bytesOf(@Nullable Node node) {
+            if (node == null) {
+                return 0;
+            }
+            var value = node.value();
+            return V2Memory.ofText(node.key()) + (value == null ? 0 : V2Memory.ofText(value));
         }
     }
 
@@ -92,24 +100,34 @@ public final class V2History {
         }
         savedOldest = oldest;
         savedNewest = newest;
+        unsavedBytes = 0;
+    }
+
+    long heapBytes() {
+        return heapBytes;
+    }
+
+    long unsavedBytes() {
+        return unsavedBytes;
     }
 
     private void append(Slot slot) {
         newest = slot.index;
-        while (newest - oldest >= MAX_EVENTS || characters + slot.characters() > MAX_CHARACTERS) {
+        while (newest - oldest >= MAX_EVENTS || heapBytes + slot.bytes > MAX_BYTES) {
             if (oldest == newest) {
                 break; // One event is always kept.
             }
             var dropped = slot(oldest);
             ring[Math.floorMod(oldest++, MAX_EVENTS)] = null; // frees its values
-            characters -= dropped == null ? 0 : dropped.characters();
+            heapBytes -= dropped == null ? 0 : dropped.bytes;
         }
         put(slot);
+        unsavedBytes += slot.bytes;
     }
 
     private void put(Slot slot) {
         ring[Math.floorMod(slot.index, MAX_EVENTS)] = slot;
-        characters += slot.characters();
+        heapBytes += slot.bytes;
     }
 
     /** Null when it was never written or has been dropped. */

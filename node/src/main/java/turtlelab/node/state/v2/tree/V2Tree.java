@@ -10,6 +10,7 @@ import turtlelab.node.state.v2.V2Command;
 import turtlelab.node.state.v2.V2Command.Condition;
 import turtlelab.node.state.v2.V2Command.Content;
 import turtlelab.node.state.v2.V2Counts;
+import turtlelab.node.state.v2.V2Memory;
 import turtlelab.node.state.v2.V2Path;
 import turtlelab.node.state.v2.V2Result;
 import turtlelab.node.state.v2.V2Result.Error;
@@ -43,6 +44,8 @@ public final class V2Tree {
     private Directory root = new Directory(V2Children.EMPTY, Stamps.NONE);
     private V2History history = new V2History();
     private long index;
+    private long nodeBytes;
+    private long unsavedBytes;
 
     /**
      * Loads the last saved tree; empty stores give an empty tree.
@@ -61,6 +64,7 @@ public final class V2Tree {
                     }
                 });
         tree.dirtyPaths.drain();
+        tree.unsavedBytes = 0;
         tree.history = V2History.load(events, tree.index);
         return tree;
     }
@@ -109,6 +113,16 @@ public final class V2Tree {
         return new V2TreeView(root, index, expiryQueue.nextMillis(), counts.copy(), history.view());
     }
 
+    /** The estimated heap use of the tree and its history. */
+    public long heapBytes() {
+        return nodeBytes + history.heapBytes();
+    }
+
+    /** About how many bytes the next {@link #save} writes. */
+    public long unsavedBytes() {
+        return unsavedBytes + history.unsavedBytes();
+    }
+
     /** Writes the changes since the last call. Call before every commit. */
     public void save(V2Store nodes, V2Store events) {
         if (dirtyPaths.any()) {
@@ -122,6 +136,7 @@ public final class V2Tree {
             }
             nodes.put(INDEX, Bytes.utf8(Long.toString(index)));
             history.save(events);
+            unsavedBytes = 0;
         }
     }
 
@@ -281,6 +296,7 @@ public final class V2Tree {
             var branch = pending.pop();
             expiryQueue.remove(branch.path, branch.node);
             dirtyPaths.changed(branch.path);
+            nodeBytes -= bytesOf(branch.path, branch.node);
             if (branch.node instanceof Directory(var children, _)) {
                 for (var child : children) {
                     var below = V2Path.child(branch.path, child.name());
@@ -293,9 +309,21 @@ public final class V2Tree {
     private void place(String path, @Nullable V2Node before, V2Node after) {
         if (before != null) {
             expiryQueue.remove(path, before);
+            nodeBytes -= bytesOf(path, before);
         }
         expiryQueue.add(path, after);
-        root = V2TreeEditor.with(root, path, after, index, dirtyPaths);
+        root = V2TreeEditor.with(root, path, after, index, this::track);
+    }
+
+    private void track(String path, V2Node written) {
+        long bytes = bytesOf(path, written);
+        nodeBytes += bytes;
+        unsavedBytes += bytes;
+        dirtyPaths.changed(path);
+    }
+
+    private static long bytesOf(String path, V2Node node) {
+        return V2Memory.ofNode(path, node instanceof File(var value, _) ? value : "");
     }
 
     private Event event(

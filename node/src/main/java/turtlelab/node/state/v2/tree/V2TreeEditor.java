@@ -1,5 +1,6 @@
 package turtlelab.node.state.v2.tree;
 
+import java.util.function.BiConsumer;
 import turtlelab.node.state.v2.V2Path;
 import turtlelab.node.state.v2.tree.V2Node.Directory;
 import turtlelab.node.state.v2.tree.V2Node.Stamps;
@@ -8,9 +9,17 @@ import turtlelab.node.state.v2.tree.V2Node.Stamps;
 final class V2TreeEditor {
     private V2TreeEditor() {}
 
-    /** The tree with this node at the path; missing parent directories are created. */
+    /**
+     * The tree with this node at the path; missing parent directories are created.
+     *
+     * @param written receives those directories and the node
+     */
     static Directory with(
-            Directory root, String path, V2Node node, long index, DirtyPaths dirtyPaths) {
+            Directory root,
+            String path,
+            V2Node node,
+            long index,
+            BiConsumer<String, V2Node> written) {
         var names = V2Path.names(path);
         var parents = new Directory[names.length];
         parents[0] = root;
@@ -19,10 +28,10 @@ final class V2TreeEditor {
                 parents[i] = there;
             } else {
                 parents[i] = new Directory(V2Children.EMPTY, Stamps.createdAt(index, 0));
-                dirtyPaths.changed(V2Path.upTo(names, i));
+                written.accept(V2Path.upTo(names, i), parents[i]);
             }
         }
-        dirtyPaths.changed(path);
+        written.accept(path, node);
         return rebuilt(parents, names, names.length - 1, node);
     }
 

@@ -1,7 +1,10 @@
 package turtlelab.node.state.v2.tree;
 
-import java.util.ArrayList;
+import java.util.AbstractList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.state.v2.V2Action;
 import turtlelab.node.state.v2.V2Code;
@@ -31,7 +34,7 @@ record V2TreeView(
                     new V2Result.Error(V2Code.NOT_A_DIRECTORY, file, index);
             case V2Lookup.Found(File file) -> getEvent(describe(path, file));
             case V2Lookup.Found(Directory directory) ->
-                    getEvent(node(path, directory, list(path, directory, recursive)));
+                    getEvent(node(path, directory, new Listing(path, directory, recursive)));
         };
     }
 
@@ -54,19 +57,51 @@ record V2TreeView(
         return new V2Result.Event(V2Action.GET, node, null, false, index);
     }
 
-    /** Recursion ends because no tree is deeper than {@link V2Tree#MAX_LEVELS}. */
-    private static List<V2Result.Node> list(String path, Directory directory, boolean recursive) {
-        var nodes = new ArrayList<V2Result.Node>();
-        for (var child : directory.children()) {
-            if (!V2Path.isHidden(child.name())) {
-                var below = V2Path.child(path, child.name());
-                nodes.add(
-                        recursive && child.node() instanceof Directory inner
-                                ? node(below, inner, list(below, inner, true))
-                                : describe(below, child.node()));
-            }
+    /** A directory's visible children, described as they are read, since they may fill the heap. */
+    private static final class Listing extends AbstractList<V2Result.Node> {
+        private final String path;
+        private final Directory directory;
+        private final boolean recursive;
+
+        Listing(String path, Directory directory, boolean recursive) {
+            this.path = path;
+            this.directory = directory;
+            this.recursive = recursive;
         }
-        return nodes;
+
+        @Override
+        public Stream<V2Result.Node> stream() {
+            return StreamSupport.stream(directory.children().spliterator(), false)
+                    .filter(child -> !V2Path.isHidden(child.name()))
+                    .map(this::nodeOf);
+        }
+
+        @Override
+        public Iterator<V2Result.Node> iterator() {
+            return stream().iterator();
+        }
+
+        @Override
+        public boolean isEmpty() {
+            return !iterator().hasNext();
+        }
+
+        @Override
+        public V2Result.Node get(int index) {
+            return stream().skip(index).findFirst().orElseThrow(IndexOutOfBoundsException::new);
+        }
+
+        @Override
+        public int size() {
+            return Math.toIntExact(stream().count());
+        }
+
+        private V2Result.Node nodeOf(V2Children.Entry child) {
+            var below = V2Path.child(path, child.name());
+            return recursive && child.node() instanceof Directory inner
+                    ? node(below, inner, new Listing(below, inner, true))
+                    : describe(below, child.node());
+        }
     }
 
     private static V2Result.Node node(

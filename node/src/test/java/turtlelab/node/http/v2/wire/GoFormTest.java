@@ -1,13 +1,18 @@
 package turtlelab.node.http.v2.wire;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import turtlelab.node.base.ByteMutator;
 
 class GoFormTest {
     @Test
@@ -27,5 +32,23 @@ class GoFormTest {
 
     private static GoForm form(String query) throws IOException {
         return GoForm.read(new GoForm.Source(false, null, InputStream.nullInputStream(), query));
+    }
+
+    @Test
+    void aDamagedFormIsParsedOrRefused() {
+        var sample =
+                "application/x-www-form-urlencoded; charset=\"utf-8\"\n"
+                        + "value=a+%C3%A4%26&ttl=5\n"
+                        + "prevExist=true&dir";
+        ByteMutator.fuzz(
+                List.of(sample.getBytes(UTF_8)),
+                4_000,
+                bytes -> {
+                    var parts = (new String(bytes, ISO_8859_1) + "\n\n").split("\n", -1);
+                    var body = new ByteArrayInputStream(parts[1].getBytes(ISO_8859_1));
+                    return GoForm.read(new GoForm.Source(true, parts[0], body, parts[2]))
+                            .failure()
+                            .isEmpty();
+                });
     }
 }

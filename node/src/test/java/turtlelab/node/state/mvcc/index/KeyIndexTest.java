@@ -2,7 +2,6 @@ package turtlelab.node.state.mvcc.index;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -106,38 +105,6 @@ class KeyIndexTest {
         }
         assertThat(asked).hasValueGreaterThan(1);
         assertThat(index.memory().offHeapBytes()).isPositive();
-    }
-
-    /** A snapshot is installed while the old state is still loaded. */
-    @Test
-    void aSuccessorIndexSharesLongKeys() {
-        for (int i = 0; i < 10_000; i++) {
-            index.put(key(LONG, i).raw(), START);
-        }
-        var memory = index.memory();
-        var next = index.successor();
-        for (int i = 5_000; i < 10_000; i++) {
-            next.put(key(LONG, i).raw(), START);
-        }
-        assertThat(next.memory().offHeapBytes()).isEqualTo(memory.offHeapBytes());
-        for (int i = 10_000; i < 15_000; i++) {
-            next.put(key(LONG, i).raw(), START);
-        }
-        assertThat(index.memory()).as("nobody is to be alarmed by both").isEqualTo(memory);
-        for (int i = 10_000; i < 15_000; i++) {
-            next.remove(key(LONG, i).raw());
-        }
-        next.releasePredecessor();
-        assertThat(next.memory().offHeapBytes())
-                .isCloseTo(memory.offHeapBytes() / 2, within(2 * SLAB));
-        assertThat(next.memory().heapBytes()).isEqualTo(memory.heapBytes() / 2);
-        assertThat(index.get(key(LONG, 4_999))).as("for who still reads there").isSameAs(START);
-        for (int i = 5_000; i < 10_000; i++) {
-            assertThat(next.get(key(LONG, i))).isSameAs(START);
-            next.remove(key(LONG, i).raw());
-        }
-        assertThat(next.memory().heapBytes()).isZero();
-        assertThat(next.memory().offHeapBytes()).isLessThanOrEqualTo(SLAB);
     }
 
     /** Otherwise one remaining key would pin the memory of a thousand deleted ones. */

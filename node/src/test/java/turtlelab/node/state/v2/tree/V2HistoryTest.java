@@ -67,7 +67,7 @@ class V2HistoryTest {
 
     @Test
     void anEventThatWasDroppedForItsSizeIsNoLongerReachable() {
-        var large = "x".repeat((int) V2History.MAX_CHARACTERS);
+        var large = "x".repeat((int) V2History.MAX_BYTES);
         set("/a", large);
         var moment = tree.view();
         set("/b", large);
@@ -77,7 +77,7 @@ class V2HistoryTest {
 
     @Test
     void largeValuesAreForgottenSooner() {
-        var large = "x".repeat((int) V2History.MAX_CHARACTERS / 4);
+        var large = "x".repeat((int) V2History.MAX_BYTES / 4 - 10);
         set("/a", large);
         set("/b", large);
         set("/c", large);

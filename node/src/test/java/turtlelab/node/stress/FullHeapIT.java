@@ -1,0 +1,146 @@
+package turtlelab.node.stress;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static turtlelab.node.base.Eventually.eventually;
+
+import io.grpc.StatusRuntimeException;
+import io.grpc.netty.NettyChannelBuilder;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import turtlelab.api.KVGrpc;
+import turtlelab.api.RequestOp;
+import turtlelab.api.TxnRequest;
+import turtlelab.common.base.Json;
+import turtlelab.common.fixture.ServerProcess;
+import turtlelab.common.fixture.StartsCluster;
+import turtlelab.common.fixture.ThoroughMode;
+import turtlelab.node.app.TestNode;
+import turtlelab.node.base.Closer;
+
+/**
+ * Tests that whatever a member with a small heap accepted, it can start with and send to a peer.
+ * {@code -Dthorough} fills every resource, and otherwise the first two are filled.
+ */
+@StartsCluster
+final class FullHeapIT {
+    private static final int NETWORK = 216;
+    private static final int MAX_STEPS = 20_000;
+    private static final int KEPT_ENTRIES = 10;
+    private static final Map<String, String> SMALL_HEAP =
+            Map.of("TURTLED_HEAP", "64m", "TURTLED_JIT", "c1");
+
+    @TempDir private Path directory;
+    private final Closer running = new Closer();
+
+    @AfterEach
+    void stopAll() throws Exception {
+        running.close();
+    }
+
+    static Stream<HeapResource> resources() {
+        return Stream.of(HeapResource.values()).limit(ThoroughMode.times(2, Integer.MAX_VALUE));
+    }
+
+    @ParameterizedTest
+    @MethodSource("resources")
+    void aFullMemberRefusesRestartsAndSendsItsState(HeapResource resource) throws Exception {
+        var node = new TestNode(directory, NETWORK, 1);
+        var first = start(node, node.entry());
+        awaitIndex(node, first, 3);
+        assertThat(fill(resource, connect(node))).as(first::output).contains(resource.refusal);
+        long index = appliedIndex(node);
+        first.close();
+        awaitIndex(node, start(node, node.entry()), index);
+
+        var learner = new TestNode(directory, NETWORK, 2);
+        node.v3(
+                "/cluster/member/add",
+                "{\"peerURLs\":[\"%s\"],\"isLearner\":true}".formatted(learner.peerUrl()));
+        // The second time, a snapshot replaces a state that is full itself.
+        for (int snapshot = 0; snapshot < 2; snapshot++) {
+            for (int i = 0; i < 3 * KEPT_ENTRIES; i++) {
+                node.v3("/kv/deleterange", "{\"key\":\"eA==\"}");
+            }
+            try (var process =
+                    start(
+                            learner,
+                            node.entry() + "," + learner.entry(),
+                            "--initial-cluster-state=existing")) {
+                awaitIndex(learner, process, appliedIndex(node));
+                assertThat(learner.fetch("/metrics"))
+                        .containsPattern("etcd_snap_db_save_total_duration_seconds_count 1");
+                process.stop();
+                process.exitWithin(30);
+            }
+        }
+        resource.shrink(connect(node));
+    }
+
+    @Test
+    void requestsOfAMillionElementsAreRefused() throws Exception {
+        var node = new TestNode(directory, NETWORK, 1);
+        var process = start(node, node.entry());
+        awaitIndex(node, process, 3);
+        var json = "{\"success\":[" + "{},".repeat(1_300_000) + "{}]}";
+        assertThat(node.v3("/kv/txn", json)).contains("too many elements");
+        var client = connect(node);
+        assertThat(client.v2("PUT", "/auth/roles/r", json)).contains("Invalid JSON");
+        assertThat(client.v2("POST", "/members", json)).contains("too many JSON elements");
+        var txn =
+                TxnRequest.newBuilder()
+                        .addAllSuccess(
+                                Collections.nCopies(1_000_000, RequestOp.getDefaultInstance()))
+                        .build();
+        assertThatThrownBy(() -> KVGrpc.newBlockingStub(client.channel()).txn(txn))
+                .hasMessageContaining("too many elements");
+        assertThat(node.put("still", "serving")).as(process::output).isTrue();
+    }
+
+    /** Returns the first error. */
+    private static String fill(HeapResource resource, HeapResource.Client client) throws Exception {
+        var error = "";
+        try {
+            for (int step = 0; step < MAX_STEPS && error.isEmpty(); step++) {
+                error = resource.grow(client, step);
+            }
+            return error;
+        } catch (StatusRuntimeException | ExecutionException e) {
+            return e.toString();
+        }
+    }
+
+    private ServerProcess start(TestNode node, String cluster, String... more) {
+        var flags = new ArrayList<>(node.flags(cluster));
+        flags.add("--snapshot-count=" + KEPT_ENTRIES);
+        flags.addAll(List.of(more));
+        return running.add(
+                ServerProcess.startTurtled(
+                        directory.resolve(node.name() + ".log"), SMALL_HEAP, flags));
+    }
+
+    private HeapResource.Client connect(TestNode node) {
+        var channel = NettyChannelBuilder.forAddress(node.host(), 2379).usePlaintext().build();
+        running.add(channel::shutdownNow);
+        return new HeapResource.Client(channel, node.clientUrl());
+    }
+
+    private static void awaitIndex(TestNode node, ServerProcess process, long index) {
+        eventually(() -> !process.isAlive() || appliedIndex(node) >= index);
+        assertThat(process.isAlive()).as(process::output).isTrue();
+    }
+
+    private static long appliedIndex(TestNode node) throws Exception {
+        return Json.read(node.v3("/maintenance/status", "{}")).path("raftAppliedIndex").asLong();
+    }
+}
