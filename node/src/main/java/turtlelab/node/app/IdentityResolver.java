@@ -21,7 +21,7 @@ import turtlelab.node.discovery.ServiceDiscovery;
 import turtlelab.node.discovery.SrvDiscovery;
 import turtlelab.node.discovery.UrlComparison;
 
-/** A resolver that determines this node's identity and persists it before anything else. */
+/** A resolver that determines this node's identity, without changing the data directory. */
 final class IdentityResolver {
     private static final Logger LOG = LoggerFactory.getLogger(IdentityResolver.class);
 
@@ -49,9 +49,8 @@ final class IdentityResolver {
                                 + " --initial-advertise-peer-urls are ignored)");
                 yield identity;
             }
-            case BootstrapDecision.NewCluster(var identity) ->
-                    persist(data, identity, "bootstrapping");
-            case BootstrapDecision.Join(var identity) -> persist(data, identity, "joining");
+            case BootstrapDecision.NewCluster(var identity) -> logged(identity, "bootstrapping");
+            case BootstrapDecision.Join(var identity) -> logged(identity, "joining");
             case BootstrapDecision.Refused(var reason) -> throw new NodeStartException(reason);
         };
     }
@@ -137,10 +136,9 @@ final class IdentityResolver {
         }
     }
 
-    private static NodeIdentity persist(DataDir data, NodeIdentity identity, String how)
-            throws IOException {
+    private static NodeIdentity logged(NodeIdentity identity, String how) {
         LOG.info("{} cluster {} as member {}", how, identity.cluster(), identity.member());
-        data.writeIdentity(identity);
+
         return identity;
     }
 

@@ -68,13 +68,13 @@ public final class Node implements AutoCloseable {
                     IdentityResolver.identify(
                             config, data, calls, factory.security().credentials());
             var validator = factory.validator(identity, data);
-            var storage = factory.storage(data, disk);
+            var storage = factory.storage(data, disk, identity, validator);
             var replica = opening.add(factory.replica(identity, storage, validator));
             var maintenance = config.behaviour().maintenance();
             refuseIf(MaintenanceTasks.checkAtStartup(maintenance, replica, calls));
             var metrics = new WalMetrics(time);
             var log = opening.add(factory.wal(identity, replica, disk, metrics));
-            validator.checkWal(log, storage);
+            validator.adopt(log);
             var binding = factory.transportBinding(identity);
             var network = opening.add(factory.transport(identity, binding));
             var members = factory.members(replica, network, calls);

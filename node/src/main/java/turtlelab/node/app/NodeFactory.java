@@ -85,9 +85,14 @@ record NodeFactory(
         return new DataDirValidator(identity, data, config.directories().wal(), policy);
     }
 
-    Storage storage(DataDir data, DiskLayer disk) throws IOException {
+    /** Checks the data directory, and only then writes to it. */
+    Storage storage(DataDir data, DiskLayer disk, NodeIdentity identity, DataDirValidator validator)
+            throws IOException {
+        validator.check();
+        data.adopt(identity);
         return Storage.open(
-                disk.forState(new DiskFolder(data.member().toAbsolutePath())), "state.mv");
+                disk.forState(new DiskFolder(data.member().toAbsolutePath())),
+                DataDirValidator.STATE_FILE);
     }
 
     Wal wal(NodeIdentity identity, LocalReplica replica, DiskLayer disk, WalMetrics metrics)
@@ -112,7 +117,8 @@ record NodeFactory(
                         time,
                         shutdown);
         try {
-            validator.checkFiles(storage);
+            validator.adopt(storage);
+            HeapAdvice.warnIfTooSmall(storage);
             var replica = LocalReplica.open(settings, storage);
             if (security.authenticator().tokens().orElse(null) instanceof SimpleTokens tokens) {
                 replica.onLogin(tokens::register);
@@ -204,7 +210,9 @@ record NodeFactory(
                         true,
                         limits(timing.snapshotCount()));
         return RaftConsensus.open(
-                EngineConfig.defaults(raft).withSnapshots(SNAPSHOT_CHUNK_BYTES, kept),
+                EngineConfig.defaults(raft)
+                        .withSnapshots(SNAPSHOT_CHUNK_BYTES, kept)
+                        .withLargeWindow(),
                 new EngineRuntime(time, tick, new SplittableRandom()),
                 new RaftConsensus.Dependencies(
                         log,

@@ -8,6 +8,7 @@ import turtlelab.node.consensus.engine.ForcedCluster;
 import turtlelab.node.consensus.engine.RaftBootstrap;
 import turtlelab.node.consensus.raft.RaftLimits;
 import turtlelab.node.consensus.wal.FileLogDirectory;
+import turtlelab.node.consensus.wal.MeasuredLogDirectory;
 import turtlelab.node.consensus.wal.Wal;
 import turtlelab.node.consensus.wal.WalMetrics;
 import turtlelab.node.consensus.wal.WalRules;
@@ -42,7 +43,7 @@ record WalInitializer(Path directory, DiskLayer disk) {
 
     private Wal wal(WalMetrics metrics) throws IOException {
         return new Wal(
-                disk.forLog(FileLogDirectory.open(directory, metrics)),
+                new MeasuredLogDirectory(disk.forLog(FileLogDirectory.open(directory)), metrics),
                 Wal.SEGMENT_BYTES,
                 RaftLimits.DEFAULTS.retainedBytes(),
                 WalRules.STRICT);

@@ -61,9 +61,7 @@ public final class DataDir implements AutoCloseable {
                             + file
                             + "\"");
         }
-        if (Files.exists(member.resolve("identity"))) {
-            keepEtcdOut(member);
-        }
+
         return new DataDir(path, lock.get());
     }
 
@@ -114,5 +112,14 @@ public final class DataDir implements AutoCloseable {
     @Override
     public void close() throws IOException {
         lock.close();
+    }
+
+    /** Stores the identity unless it is there already, and marks the directory as turtled's. */
+    public void adopt(NodeIdentity identity) throws IOException {
+        if (identity().equals(Optional.of(identity))) {
+            keepEtcdOut(member());
+        } else {
+            writeIdentity(identity);
+        }
     }
 }

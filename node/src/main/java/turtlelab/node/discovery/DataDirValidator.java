@@ -12,22 +12,30 @@ import org.slf4j.LoggerFactory;
 import turtlelab.node.base.ClusterId;
 import turtlelab.node.base.DataLossException;
 import turtlelab.node.base.MemberId;
+import turtlelab.node.consensus.wal.FileLogDirectory;
 import turtlelab.node.consensus.wal.Wal;
+import turtlelab.node.consensus.wal.WalSummary;
 import turtlelab.node.storage.StateFileOrigin;
+import turtlelab.node.storage.StateFileSummary;
 import turtlelab.node.storage.Storage;
+import turtlelab.node.storage.files.DiskFolder;
 
 /**
  * A start-up check that identity, state file and WAL belong together and that none has been lost. A
  * member that votes without entries it has acknowledged can erase committed writes.
  *
- * <p>Call {@link #checkFiles} before the WAL is opened, then {@link #checkWal}. Both throw {@link
- * DataLossException}, and record what the next start needs only after their checks have passed.
+ * <p>{@link #check} only reads, so a refused start leaves the directory as it was. The other
+ * methods record what the next start needs.
  */
 public final class DataDirValidator {
+    /** The name of the state file in the directory {@code member}. */
+    public static final String STATE_FILE = "state.mv";
+
     private static final Logger LOG = LoggerFactory.getLogger(DataDirValidator.class);
     private static final Pattern SEGMENT = Pattern.compile("[0-9a-f]{16}-[0-9a-f]{16}\\.wal");
 
     private final NodeIdentity identity;
+    private final Path member;
     private final Path walDir;
     private final Path walIdentity;
     private final Path stateFile;
@@ -48,21 +56,36 @@ public final class DataDirValidator {
         this.identity = identity;
         this.walDir = walDir;
         this.walIdentity = walDir.resolve("identity");
-        this.stateFile = data.member().resolve("state.mv");
+        this.member = data.member().toAbsolutePath();
+        this.stateFile = data.member().resolve(STATE_FILE);
         this.lastSegment = data.member().resolve("last-segment");
         this.policy = policy;
     }
 
-    /** Checks that all files exist and are this member's. Nothing else may use the state yet. */
-    public void checkFiles(Storage state) throws IOException {
-        boolean forced = policy == Policy.FORCE_NEW_CLUSTER;
-        if (!forced) {
-            state.provenance().ifPresent(it -> checkOwner(stateFile, it.cluster(), it.member()));
+    /**
+     * Checks that all files exist, are intact and are this member's.
+     *
+     * @throws IOException if a file is damaged
+     * @throws DataLossException if data is missing
+     */
+    public void check() throws IOException {
+        var state = StateFileSummary.inspect(new DiskFolder(member), STATE_FILE);
+        if (policy != Policy.FORCE_NEW_CLUSTER) {
+            state.origin().ifPresent(it -> checkOwner(stateFile, it.cluster(), it.member()));
             IdentityFile.read(walIdentity)
                     .ifPresent(it -> checkOwner(walDir, it.cluster(), it.member()));
         }
         checkComplete(state);
-        if (forced || state.provenance().isEmpty()) {
+        if (!newestSegment().isEmpty()) {
+            try (var directory = FileLogDirectory.open(walDir)) {
+                WalSummary.inspect(directory).ifPresent(wal -> checkWal(wal, state));
+            }
+        }
+    }
+
+    /** Records this member as the state's owner. Nothing else may use the state yet. */
+    public void adopt(Storage state) {
+        if (policy == Policy.FORCE_NEW_CLUSTER || state.provenance().isEmpty()) {
             state.setProvenance(
                     new StateFileOrigin(
                             identity.cluster(), identity.member(), state.metadata().index()));
@@ -71,12 +94,27 @@ public final class DataDirValidator {
         }
     }
 
-    /** Checks that the WAL reaches the state, and tracks its segments from now on. */
-    public void checkWal(Wal wal, Storage state) throws IOException {
+    /** Records this member as the WAL's owner, and tracks its segments from now on. */
+    public void adopt(Wal wal) throws IOException {
+        if (policy == Policy.FORCE_NEW_CLUSTER || !Files.exists(walIdentity)) {
+            IdentityFile.write(walIdentity, identity);
+        }
+        wal.onNewSegment(this::recordSegment);
+    }
+
+    private void checkWal(WalSummary wal, StateFileSummary state) {
         var applied = state.metadata();
         var last = wal.last();
+        wal.cutSegment().ifPresent(it -> lost(walDir.resolve(it) + " is truncated"));
+        if (applied.index() < wal.before()) {
+            throw new DataLossException(
+                    ("%s ends at entry %d, but the write-ahead log begins after %d:"
+                                    + " one of them is lost")
+                            .formatted(stateFile, applied.index(), wal.before()));
+        }
         // A crash just after a snapshot was installed leaves the state ahead of the WAL.
-        boolean fromWal = applied.index() > state.provenance().orElseThrow().snapshotIndex();
+        boolean fromWal =
+                state.origin().filter(it -> applied.index() > it.snapshotIndex()).isPresent();
         if (fromWal && (applied.index() > last.index() || applied.term() > last.term())) {
             lost(
                     ("the write-ahead log in %s ends at entry %d of term %d, but entry %d"
@@ -88,10 +126,6 @@ public final class DataDirValidator {
                                     applied.index(),
                                     applied.term()));
         }
-        if (policy == Policy.FORCE_NEW_CLUSTER || !Files.exists(walIdentity)) {
-            IdentityFile.write(walIdentity, identity);
-        }
-        wal.onNewSegment(this::recordSegment);
     }
 
     private void checkOwner(Path file, ClusterId cluster, MemberId member) {
@@ -103,7 +137,7 @@ public final class DataDirValidator {
         }
     }
 
-    private void checkComplete(Storage state) throws IOException {
+    private void checkComplete(StateFileSummary state) throws IOException {
         boolean hasState = state.metadata().index() > 0;
         boolean hasRun = Files.exists(lastSegment) || Files.exists(walIdentity);
         var newest = newestSegment();
@@ -113,7 +147,7 @@ public final class DataDirValidator {
         } else if (newest.compareTo(recorded) < 0) {
             lost("the write-ahead log segment " + walDir.resolve(recorded) + " is missing");
         }
-        if (hasRun && !hasState && state.provenance().isEmpty()) {
+        if (hasRun && !hasState && state.origin().isEmpty()) {
             lost("this member has run before, but " + stateFile + " is missing or empty");
         }
     }

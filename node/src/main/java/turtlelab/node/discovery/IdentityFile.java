@@ -61,7 +61,7 @@ final class IdentityFile {
             return Optional.empty();
         }
         try {
-            return Optional.of(parse(Files.readString(file)));
+            return Optional.of(parse(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new IOException(
                     "the identity file %s is damaged: %s. %s"

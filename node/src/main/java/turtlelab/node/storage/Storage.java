@@ -61,9 +61,8 @@ public final class Storage implements AutoCloseable {
         this.location = location;
         this.store = store;
         store.setVersionsToKeep(0);
-        this.metaTable = new StorageTable(open(store, INTERNAL_PREFIX + "meta"));
-        this.provenance =
-                Optional.ofNullable(metaTable.get(PROVENANCE_KEY)).map(StateFileOrigin::decoded);
+        this.metaTable = metaTable(store);
+        this.provenance = provenanceIn(metaTable);
         this.syncPins = new SyncPins(store, found);
         this.liveBytes = size().inUse();
     }
@@ -98,7 +97,7 @@ public final class Storage implements AutoCloseable {
     private static Storage open(StorageLocation location, int cacheMegabytes) throws IOException {
         var store = openStore(location, cacheMegabytes);
         try {
-            var found = check(location, store);
+            var found = check(location, metaTable(store));
             store.sync();
             location.folder().sync();
             var storage = new Storage(location, store, found);
@@ -332,7 +331,15 @@ public final class Storage implements AutoCloseable {
         }
     }
 
-    private static MVMap<byte[], byte[]> open(MVStore store, String name) {
+    static StorageTable metaTable(MVStore store) {
+        return new StorageTable(open(store, INTERNAL_PREFIX + "meta"));
+    }
+
+    static Optional<StateFileOrigin> provenanceIn(StorageTable meta) {
+        return Optional.ofNullable(meta.get(PROVENANCE_KEY)).map(StateFileOrigin::decoded);
+    }
+
+    static MVMap<byte[], byte[]> open(MVStore store, String name) {
         return store.openMap(
                 name,
                 new MVMap.Builder<byte[], byte[]>()
@@ -340,8 +347,7 @@ public final class Storage implements AutoCloseable {
                         .valueType(ByteArrayType.TYPE));
     }
 
-    private static MVStore openStore(StorageLocation location, int cacheMegabytes)
-            throws IOException {
+    static MVStore openStore(StorageLocation location, int cacheMegabytes) throws IOException {
         try {
             var file = location.folder().open(location.name());
             try {
@@ -361,9 +367,8 @@ public final class Storage implements AutoCloseable {
         }
     }
 
-    private static SnapshotMetadata check(StorageLocation location, MVStore store)
+    static SnapshotMetadata check(StorageLocation location, StorageTable meta)
             throws StorageException {
-        var meta = new StorageTable(open(store, INTERNAL_PREFIX + "meta"));
         var format = meta.get(FORMAT_KEY);
         if (format == null) {
             return SnapshotMetadata.ORIGIN;

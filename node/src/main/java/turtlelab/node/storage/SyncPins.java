@@ -1,5 +1,6 @@
 package turtlelab.node.storage;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import org.h2.mvstore.MVStore;
 import org.jspecify.annotations.Nullable;
 
@@ -12,8 +13,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class SyncPins {
     private final MVStore store;
+
+    @GuardedBy("this")
     private Commit newest;
+
+    @GuardedBy("this")
     private Commit durable;
+
+    @GuardedBy("this")
     private @Nullable Commit syncing;
 
     SyncPins(MVStore store, SnapshotMetadata found) {
@@ -57,6 +64,7 @@ final class SyncPins {
         return target.metadata;
     }
 
+    @GuardedBy("this")
     private void release(Commit commit) {
         if (commit != newest && commit != durable && commit != syncing) {
             store.deregisterVersionUsage(commit.counter);

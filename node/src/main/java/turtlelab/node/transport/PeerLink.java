@@ -67,10 +67,11 @@ final class PeerLink implements AutoCloseable {
 
     /** Queues a message, or drops it if the queue is full. Never blocks. */
     void send(RaftMessage message) {
-        if (!state.active()) {
+        var offered = queue.offer(message);
+        if (!state.active() || offered == PeerSendQueue.Offered.DROPPED) {
             traffic.sendFailures().increment();
         }
-        if (queue.offer(message) && !closed) {
+        if (offered == PeerSendQueue.Offered.FIRST && !closed) {
             loop.execute(this::drain);
         }
     }

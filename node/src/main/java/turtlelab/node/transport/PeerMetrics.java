@@ -1,5 +1,6 @@
 package turtlelab.node.transport;
 
+import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.Histogram;
@@ -17,11 +18,12 @@ public final class PeerMetrics {
     /** From 0.1 ms, each twice the one before, as in etcd. */
     private static final double FIRST_BOUND = 0.0001;
 
-    private static final int BOUNDS = 15;
+    private static final int BOUNDS = 16;
 
     private final String self;
     private final Histogram roundTrips;
     private final Gauge active;
+    private final Counter disconnects;
 
     /** Registers the metrics of this member. */
     public PeerMetrics(MemberId self, PrometheusRegistry registry) {
@@ -30,6 +32,12 @@ public final class PeerMetrics {
                 Gauge.builder()
                         .name("etcd_network_active_peers")
                         .help("The current number of active peer connections.")
+                        .labelNames("Local", "Remote")
+                        .register(registry);
+        this.disconnects =
+                Counter.builder()
+                        .name("etcd_network_disconnected_peers_total")
+                        .help("The total number of disconnected peers.")
                         .labelNames("Local", "Remote")
                         .register(registry);
         this.roundTrips =
@@ -60,7 +68,7 @@ public final class PeerMetrics {
                                 PeerTraffic::receivedBytes),
                         new Series(
                                 "sent_failures",
-                                "Messages for a disconnected peer.",
+                                "Messages for a disconnected peer, or for a full queue.",
                                 "To",
                                 PeerTraffic::sendFailures))) {
             CounterWithCallback.builder()
@@ -87,5 +95,6 @@ public final class PeerMetrics {
     /** The connection to a member is gone. */
     public void lost(MemberId peer) {
         active.labelValues(self, peer.hex()).set(0);
+        disconnects.labelValues(self, peer.hex()).inc();
     }
 }

@@ -1,5 +1,6 @@
 package turtlelab.node.transport;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
@@ -18,23 +19,37 @@ final class PeerSendQueue {
     private static final int KEPT_UNCONNECTED = 16;
     private static final int OVERHEAD = 64;
 
+    @GuardedBy("this")
     private final Deque<RaftMessage> waiting = new ArrayDeque<>();
+
+    @GuardedBy("this")
     private long bytes;
+
+    @GuardedBy("this")
     private long dropped;
+
+    @GuardedBy("this")
     private boolean connected;
 
-    /** Queues a message. Returns true if the queue was empty, so the writer must be woken. */
-    synchronized boolean offer(RaftMessage message) {
+    /** What became of a message. */
+    enum Offered {
+        /** The queue was empty, so the writer must be woken. */
+        FIRST,
+        QUEUED,
+        DROPPED
+    }
+
+    synchronized Offered offer(RaftMessage message) {
         if (!connected && waiting.size() >= KEPT_UNCONNECTED) {
             discardOldest();
         }
         if (waiting.size() >= MAX_MESSAGES || bytes >= MAX_BYTES) {
             dropped++;
-            return false;
+            return Offered.DROPPED;
         }
         waiting.add(message);
         bytes += size(message);
-        return waiting.size() == 1;
+        return waiting.size() == 1 ? Offered.FIRST : Offered.QUEUED;
     }
 
     synchronized @Nullable RaftMessage poll() {
@@ -57,6 +72,7 @@ final class PeerSendQueue {
         return dropped;
     }
 
+    @GuardedBy("this")
     private void discardOldest() {
         if (poll() != null) {
             dropped++;

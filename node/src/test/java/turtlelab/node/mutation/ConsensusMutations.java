@@ -15,10 +15,9 @@ final class ConsensusMutations {
                     new SourceMutation(
                             "the log is truncated before the state is durable",
                             "consensus/engine/EngineLoop.java",
-                            "Math.min(applied.durable(), Math.max(tail,"
-                                + " raft.log().start().index())); if (applied.durable() > durable"
-                                + " && upTo > released)",
-                            "Math.max(tail, raft.log().start().index()); if (upTo > released)",
+                            "Math.min(applied.durable(), unneeded); if (applied.durable() > durable"
+                                    + " && upTo > released)",
+                            "unneeded; if (upTo > released)",
                             MutationDetector.simulator(NODE_STOPPED)),
                     new SourceMutation(
                             "a new leader ignores a pending membership change",

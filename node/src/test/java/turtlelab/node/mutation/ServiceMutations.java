@@ -16,7 +16,7 @@ final class ServiceMutations {
                                             + "ofTwoOffersInARowTheSecondIsInstalled")),
                     new SourceMutation(
                             "a snapshot delays heartbeats on a slow link",
-                            "consensus/engine/OutgoingSnapshot.java",
+                            "consensus/engine/SendWindow.java",
                             "return inFlight + nextChunkBytes() <= window;",
                             "return inFlight + nextChunkBytes() <= maxWindow;",
                             MutationDetector.test(
@@ -57,21 +57,13 @@ final class ServiceMutations {
                                         + "aLimitedRangeOfManyKeysIsReturnedForEverySortTarget")),
                     new SourceMutation(
                             "a deposed leader still renews leases",
-                            "lease/LeaderTermLeases.java",
-                            "return time.nanos() - confirmedAt < span.toNanos();",
-                            "return confirmedAt - time.nanos() < span.toNanos();",
+                            "lease/PrimaryLessor.java",
+                            "return replica.readIndex() .thenApply(",
+                            "return CompletableFuture.completedFuture(new"
+                                    + " Outcome.ReadIndex(Optional.empty(), false)).thenApply(",
                             MutationDetector.test(
                                     "lease.LessorTest#"
                                             + "aLeaderWithoutAQuorumAcknowledgesNoKeepalive")),
-                    new SourceMutation(
-                            "a new leader renews leases before a quorum confirms it",
-                            "lease/LeaderTermLeases.java",
-                            "this.confirmedAt = time.nanos() - window.toNanos();",
-                            "this.confirmedAt = time.nanos();",
-                            MutationDetector.test(
-                                    "lease.LessorTest#"
-                                            + "aNewLeaderAcknowledgesNoKeepaliveBeforeA"
-                                            + "QuorumConfirmsIt")),
                     new SourceMutation(
                             "a watcher one revision behind counts as synced",
                             "watch/UnsyncedWatchers.java",

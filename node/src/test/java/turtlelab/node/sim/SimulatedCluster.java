@@ -19,7 +19,7 @@ public final class SimulatedCluster {
     private final SimulationWorld world;
     private final SplittableRandom random;
     private final NodeBugs bugs;
-    private final RaftLimits limits;
+    private RaftLimits limits;
     private final int stateSlowness;
     private final SimulatedNetwork network;
     private final List<SimulatedNode> nodes = new ArrayList<>();
@@ -87,6 +87,24 @@ public final class SimulatedCluster {
     /** From now on every message takes this long. */
     public void setLinkDelay(Duration delay) {
         network.setFixedDelay(delay.toNanos());
+    }
+
+    /** Replaces the drawn limits; before the nodes start. */
+    public void setLimits(RaftLimits fixed) {
+        limits = fixed;
+    }
+
+    public void isolate(int number) {
+        for (var other : nodes) {
+            network.cut(number, other.number());
+            network.cut(other.number(), number);
+        }
+    }
+
+    /** Heals all links, but gives those of one node this bandwidth and jitter. */
+    public void reconnect(int number, int bytesPerSecond, Duration jitter) {
+        network.heal();
+        network.slowDown(number, bytesPerSecond, jitter.toNanos());
     }
 
     SimulatedNetwork network() {

@@ -1,10 +1,13 @@
 package turtlelab.node.sim;
 
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.RaftMessage;
+import turtlelab.node.consensus.wire.MessageCodec;
 import turtlelab.node.sim.check.FaultCoverage;
 import turtlelab.node.sim.check.FaultCoverage.Fact;
 import turtlelab.node.sim.check.SimulationTrace;
@@ -26,8 +29,10 @@ final class SimulatedNetwork {
     private final boolean[][] cut = new boolean[MAX_NODES][MAX_NODES];
     private final long[][] cloggedUntil = new long[MAX_NODES][MAX_NODES];
     private final long[][] newestArrival = new long[MAX_NODES][MAX_NODES];
+    private final long[][] busyUntil = new long[MAX_NODES][MAX_NODES];
     private LinkQuality quality = LinkQuality.HEALTHY;
     private long fixedDelay;
+    private final Map<Integer, SlowLink> slowLinks = new HashMap<>();
 
     SimulatedNetwork(
             SimulationWorld world, SplittableRandom random, Consumer<RaftMessage> delivery) {
@@ -65,6 +70,11 @@ final class SimulatedNetwork {
         fixedDelay = nanos;
     }
 
+    /** From now on messages to and from the node share a bandwidth in each direction, in order. */
+    void slowDown(int node, int bytesPerSecond, long jitterNanos) {
+        slowLinks.put(node, new SlowLink(bytesPerSecond, jitterNanos));
+    }
+
     void cut(int from, int to) {
         cut[from][to] = true;
         trace.event("link %d -> %d is cut", from, to);
@@ -94,6 +104,16 @@ final class SimulatedNetwork {
         var to = (int) message.to().value();
         var clog = Math.max(0, cloggedUntil[from][to] - scheduler.nanos());
         var arrival = scheduler.nanos() + clog + delay();
+        var slow = slowLinks.getOrDefault(to, slowLinks.get(from));
+        if (slow != null) {
+            long sending =
+                    MessageCodec.encode(message).remaining() * 1_000_000_000L / slow.bytesPerSecond;
+            busyUntil[from][to] = Math.max(arrival, busyUntil[from][to]) + sending;
+            arrival =
+                    Math.max(
+                            newestArrival[from][to] + 1,
+                            busyUntil[from][to] + random.nextLong(slow.jitterNanos + 1));
+        }
         if (arrival < newestArrival[from][to]) {
             faultCoverage.count(Fact.MESSAGES_OVERTAKEN);
         }
@@ -130,4 +150,6 @@ final class SimulatedNetwork {
     record LinkQuality(int loss, int duplicated, int slowness, int slowest) {
         static final LinkQuality HEALTHY = new LinkQuality(0, 0, 1, 400);
     }
+
+    private record SlowLink(int bytesPerSecond, long jitterNanos) {}
 }

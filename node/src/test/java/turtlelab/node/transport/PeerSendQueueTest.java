@@ -17,11 +17,11 @@ final class PeerSendQueueTest {
     @Test
     void theFirstMessageWakesTheWriter() {
         queue.connected(true);
-        assertThat(queue.offer(message(1))).isTrue();
-        assertThat(queue.offer(message(2))).isFalse();
+        assertThat(queue.offer(message(1))).isEqualTo(PeerSendQueue.Offered.FIRST);
+        assertThat(queue.offer(message(2))).isEqualTo(PeerSendQueue.Offered.QUEUED);
         queue.poll();
         queue.poll();
-        assertThat(queue.offer(message(3))).isTrue();
+        assertThat(queue.offer(message(3))).isEqualTo(PeerSendQueue.Offered.FIRST);
     }
 
     @Test
@@ -55,7 +55,7 @@ final class PeerSendQueueTest {
             assertThat(queue.poll()).isInstanceOf(RaftMessage.ForwardedCommands.class);
         }
         assertThat(queue.poll()).isNull();
-        assertThat(queue.offer(message(1))).isTrue();
+        assertThat(queue.offer(message(1))).isEqualTo(PeerSendQueue.Offered.FIRST);
     }
 
     private static RaftMessage message(long term) {

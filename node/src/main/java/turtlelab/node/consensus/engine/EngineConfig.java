@@ -31,6 +31,12 @@ public record EngineConfig(
                 raft, other, chunkBytes, chunksInFlight, snapshotBytesPerTick, keptInLog);
     }
 
+    /** A copy whose window may grow as large as that of appends, for links with high latency. */
+    public EngineConfig withLargeWindow() {
+        int chunks = Math.max(chunksInFlight, raft.limits().inFlightBytes() / chunkBytes);
+        return new EngineConfig(raft, rules, chunkBytes, chunks, snapshotBytesPerTick, keptInLog);
+    }
+
     /** A copy with another chunk size and log retention. */
     public EngineConfig withSnapshots(int chunk, int kept) {
         return new EngineConfig(raft, rules, chunk, chunksInFlight, snapshotBytesPerTick, kept);

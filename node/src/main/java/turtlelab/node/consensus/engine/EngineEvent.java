@@ -1,5 +1,6 @@
 package turtlelab.node.consensus.engine;
 
+import java.util.List;
 import java.util.function.Consumer;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
@@ -7,6 +8,7 @@ import turtlelab.node.consensus.Consensus.ReadCallback;
 import turtlelab.node.consensus.Consensus.TransferCallback;
 import turtlelab.node.consensus.Membership;
 import turtlelab.node.consensus.MembershipChange;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.RaftRefusal;
 import turtlelab.node.consensus.RaftSnapshotMeta;
@@ -57,6 +59,9 @@ public sealed interface EngineEvent {
 
     /** The next chunk of a snapshot to be sent. */
     record ChunkRead(long transfer, Bytes data, boolean last) implements EngineEvent {}
+
+    /** The next entries of a {@link LogBackfill}; none if the WAL does not have them. */
+    record EntriesRead(long transfer, List<RaftEntry> entries) implements EngineEvent {}
 
     /** The writer for an incoming snapshot is open. */
     record Opened(long transfer, RaftSnapshotWriter writer) implements EngineEvent {}

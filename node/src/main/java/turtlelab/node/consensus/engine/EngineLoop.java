@@ -30,6 +30,7 @@ public final class EngineLoop {
     private final PersistGate gate = new PersistGate();
     private final PendingRequests requests = new PendingRequests();
     private final SnapshotTransfers snapshots;
+    private final CatchUpTracker catchUps;
     private final List<Long> proposedSinceFlush = new ArrayList<>();
     private List<Bytes> commands = new ArrayList<>();
     private List<Consumer<RaftRefusal>> proposers = new ArrayList<>();
@@ -55,6 +56,7 @@ public final class EngineLoop {
         this.lastId = random.nextLong() << RUN_SHIFT;
         this.raft = new Raft(config.raft(), config.rules(), random, start);
         this.snapshots = new SnapshotTransfers(config, ports, raft::step);
+        this.catchUps = new CatchUpTracker(config, ports, raft);
         this.membership = start.applied().membership();
         if (!membership.members().isEmpty()) {
             ports.transport().membershipChanged(membership);
@@ -72,9 +74,10 @@ public final class EngineLoop {
             case EngineEvent.Tick _ -> {
                 raft.step(RaftInput.TICK);
                 snapshots.tick();
+                catchUps.tick();
             }
             case EngineEvent.ElectionTimeout _ -> raft.step(new RaftInput.ElectionTimeout());
-            case EngineEvent.Arrived(var message) -> raft.step(new RaftInput.Received(message));
+            case EngineEvent.Arrived(var message) -> received(message);
             case EngineEvent.Unreachable(var member) ->
                     raft.step(new RaftInput.PeerUnreachable(member));
             case EngineEvent.Propose _ -> {}
@@ -95,7 +98,8 @@ public final class EngineLoop {
                 raft.step(new RaftInput.Persisted(task));
             }
             case EngineEvent.Applied applied -> applied(applied);
-            case EngineEvent.Captured captured -> snapshots.captured(captured);
+            case EngineEvent.Captured captured -> captured(captured);
+            case EngineEvent.EntriesRead read -> catchUps.read(read);
             case EngineEvent.ChunkRead chunk -> snapshots.read(chunk);
             case EngineEvent.Opened opened -> snapshots.opened(opened);
             case EngineEvent.ChunkWritten written -> snapshots.written(written);
@@ -128,8 +132,11 @@ public final class EngineLoop {
         roleChanged(ready);
         completeRequests(ready);
         for (var peer : ready.snapshotsWanted()) {
-            snapshots.wanted(peer, ++lastId);
+            if (!catchUps.tryBackfill(peer, ++lastId)) {
+                snapshots.wanted(peer, lastId);
+            }
         }
+        catchUps.advance(ready.committed());
         ready.snapshotTraffic().forEach(snapshots::received);
         hasLateInput = !ready.snapshotTraffic().isEmpty();
         var inconsistency = ready.inconsistency();
@@ -147,7 +154,7 @@ public final class EngineLoop {
      * late, as long as they come before any other event. Valid after a {@link #flush}.
      */
     public int ticksUntilDue() {
-        return snapshots.isIdle() && !hasLateInput ? raft.ticksUntilDue() : 1;
+        return snapshots.isIdle() && catchUps.isIdle() && !hasLateInput ? raft.ticksUntilDue() : 1;
     }
 
     public RaftStatus status() {
@@ -181,6 +188,18 @@ public final class EngineLoop {
                     callback.refused(RaftRefusal.STOPPED);
             default -> {}
         }
+    }
+
+    private void received(RaftMessage message) {
+        raft.step(new RaftInput.Received(message));
+        if (message instanceof RaftMessage.AppendRefused refused) {
+            catchUps.refused(refused);
+        }
+    }
+
+    private void captured(EngineEvent.Captured captured) {
+        var position = captured.reader().metadata().position();
+        snapshots.captured(captured).ifPresent(to -> catchUps.begin(to, position));
     }
 
     private void send(RaftMessage message) {
@@ -225,6 +244,7 @@ public final class EngineLoop {
     private void applied(EngineEvent.Applied applied) {
         raft.step(new RaftInput.Applied(applied.upTo(), applied.membership()));
         updateTransport(applied.membership());
+        catchUps.applied(applied.upTo());
         release(applied);
     }
 
@@ -234,7 +254,9 @@ public final class EngineLoop {
      */
     private void release(EngineEvent.Applied applied) {
         long tail = applied.upTo() - config.keptInLog();
-        long upTo = Math.min(applied.durable(), Math.max(tail, raft.log().start().index()));
+        long unneeded =
+                Math.min(catchUps.maxReleasable(), Math.max(tail, raft.log().start().index()));
+        long upTo = Math.min(applied.durable(), unneeded);
         if (applied.durable() > durable && upTo > released) {
             released = upTo;
             ports.log().accept(new LogWorker.Task.Release(upTo));
@@ -253,6 +275,7 @@ public final class EngineLoop {
         var change = ready.roleChange();
         if (change != null) {
             snapshots.setLeaderTerm(change.role() == RaftRole.LEADER ? change.term() : 0);
+            catchUps.clear();
             ports.machine().roleChanged(change);
         }
     }

@@ -20,6 +20,9 @@ public final class LogWorker {
 
         /** Entries up to the index are in durable state and old enough to be truncated. */
         record Release(long upTo) implements Task {}
+
+        /** Reads entries for a {@link LogBackfill}. */
+        record Read(long transfer, LogStore.EntryRange range) implements Task {}
     }
 
     /** Any failure is fatal: nothing may be acknowledged after it. */
@@ -36,11 +39,17 @@ public final class LogWorker {
                     written = restart.number();
                 }
                 case Task.Release(var upTo) -> store.release(upTo);
+                case Task.Read _ -> {} // after the sync, which others wait for
             }
         }
         if (written > 0) {
             store.sync();
             done.accept(new EngineEvent.Persisted(written));
+        }
+        for (var task : tasks) {
+            if (task instanceof Task.Read(var transfer, var range)) {
+                done.accept(new EngineEvent.EntriesRead(transfer, store.read(range)));
+            }
         }
     }
 }

@@ -54,7 +54,7 @@ final class OutgoingSnapshot {
     record Route(MemberId from, MemberId to, long term, long transfer) {}
 
     /** A chunk and its send time; a resent chunk is not used to measure the link's speed. */
-    private record Sent(SnapshotChunk chunk, long tick, boolean resent) {
+    private record Sent(SnapshotChunk chunk, SendWindow.Flight flight, boolean resent) {
         long end() {
             return chunk.offset() + chunk.data().length();
         }
@@ -117,7 +117,11 @@ final class OutgoingSnapshot {
                         last);
         size += data.length();
         budget -= data.length();
-        unacked.addLast(new Sent(chunk, now, false));
+        unacked.addLast(
+                new Sent(
+                        chunk,
+                        new SendWindow.Flight(data.length(), size - acknowledged, now),
+                        false));
         ticksSinceSent = 0;
         send.accept(chunk);
         readMore();
@@ -148,15 +152,15 @@ final class OutgoingSnapshot {
     private void arrived(Sent sent) {
         ticksSinceSent = 0;
         if (!sent.resent()) {
-            sendWindow.onAck(sent.chunk().data().length(), sent.tick(), now);
+            sendWindow.onAck(sent.flight(), now);
         }
     }
 
     private void resend() {
         for (int left = unacked.size(); left > 0; left--) {
-            var chunk = unacked.removeFirst().chunk();
-            unacked.addLast(new Sent(chunk, now, true));
-            send.accept(chunk);
+            var sent = unacked.removeFirst();
+            unacked.addLast(new Sent(sent.chunk(), sent.flight(), true));
+            send.accept(sent.chunk());
         }
     }
 
@@ -180,54 +184,6 @@ final class OutgoingSnapshot {
             work.accept(
                     new SnapshotWorker.Task.Read(
                             route.transfer(), reader, sendWindow.nextChunkBytes()));
-        }
-    }
-
-    /**
-     * A congestion window that limits the bytes in flight to what the link carries within a
-     * heartbeat. All other messages to the member queue behind them, and a follower that gets none
-     * for too long starts an election.
-     */
-    static final class SendWindow {
-        private static final int MIN_CHUNK_BYTES = 4 << 10;
-
-        private final EngineConfig config;
-        private final int minWindow;
-        private final long maxWindow;
-        private long window;
-        private long minRoundTrip = Integer.MAX_VALUE;
-        private long slowedAt = -1;
-
-        SendWindow(EngineConfig config) {
-            this.config = config;
-            this.minWindow = Math.min(MIN_CHUNK_BYTES, config.chunkBytes());
-            this.maxWindow = (long) config.chunkBytes() * config.chunksInFlight();
-            this.window = minWindow;
-        }
-
-        /** The size of the next chunk. */
-        int nextChunkBytes() {
-            return Math.clamp(window / config.chunksInFlight(), minWindow, config.chunkBytes());
-        }
-
-        /** Whether another chunk may be sent with this many bytes in flight. */
-        boolean hasRoom(long inFlight) {
-            return inFlight + nextChunkBytes() <= window;
-        }
-
-        /**
-         * Records an acknowledged chunk. One that took longer than the fastest was queued behind
-         * others; the window is then halved, once for all chunks that were in flight.
-         */
-        void onAck(int bytes, long sentAt, long now) {
-            long took = now - sentAt;
-            minRoundTrip = Math.min(minRoundTrip, took);
-            if (took <= minRoundTrip + config.raft().heartbeatTicks()) {
-                window = Math.min(maxWindow, window + bytes);
-            } else if (sentAt > slowedAt) {
-                slowedAt = now;
-                window = Math.max(minWindow, window / 2);
-            }
         }
     }
 }

@@ -3,6 +3,7 @@ package turtlelab.node.consensus.engine;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -68,20 +69,22 @@ final class SnapshotTransfers {
         }
     }
 
-    void captured(EngineEvent.Captured captured) {
+    /** Starts sending a snapshot, and returns its receiver, unless it is no longer wanted. */
+    Optional<MemberId> captured(EngineEvent.Captured captured) {
         var to = wantedBy(captured.transfer());
         if (to == null) {
             ports.snapshots()
                     .accept(
                             new SnapshotWorker.Task.CloseReader(
                                     captured.transfer(), captured.reader()));
-            return;
+            return Optional.empty();
         }
         captures.remove(to);
         LOG.info("sending {} a snapshot as of {}", to, captured.reader().metadata().index());
         var route = new OutgoingSnapshot.Route(config.raft().self(), to, term, captured.transfer());
         outgoing.put(
                 captured.transfer(), new OutgoingSnapshot(config, ports, route, captured.reader()));
+        return Optional.of(to);
     }
 
     void read(EngineEvent.ChunkRead chunk) {

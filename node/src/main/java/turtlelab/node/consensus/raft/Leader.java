@@ -64,8 +64,8 @@ final class Leader implements RoleHandler {
         return Math.min(ticksToHeartbeat, ticksToCheck);
     }
 
-    boolean isSendingSnapshot() {
-        return replication.isSendingSnapshot();
+    boolean isAnyCatchingUp() {
+        return replication.isAnyCatchingUp();
     }
 
     @Override

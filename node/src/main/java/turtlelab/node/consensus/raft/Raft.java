@@ -3,6 +3,7 @@ package turtlelab.node.consensus.raft;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.RaftMessage;
@@ -95,7 +96,7 @@ public final class Raft {
         role.flush();
         var disk = state.unstable.take(state.log, state.hardState());
         var committed = state.takeCommitted();
-        state.trim(role instanceof Leader leader && leader.isSendingSnapshot() ? 4 : 1);
+        state.trim(role instanceof Leader leader && leader.isAnyCatchingUp());
         var now = new RoleChange(role.role(), state.term(), state.leader());
         var change = now.equals(reported) ? null : now;
         reported = now;
@@ -131,6 +132,11 @@ public final class Raft {
     /** Returns a read-only view of the state with at most this many log entries. */
     public RaftDebugView debugView(int entries) {
         return new DebugViewBuilder(state, role).build(status(), entries);
+    }
+
+    /** A peer's progress, only to be read; null unless this node is its leader. */
+    public @Nullable Progress progressOf(MemberId peer) {
+        return role instanceof Leader leader ? leader.peers().get(peer) : null;
     }
 
     /** The log in memory, for checks and tools. */

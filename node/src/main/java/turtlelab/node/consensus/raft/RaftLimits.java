@@ -8,7 +8,7 @@ import turtlelab.node.base.HeapLimit;
  *
  * <pre>
  *  1/8   entries that are not committed; a leader's bound is also what followers have to hold
- *  1/16  applied entries for slow followers, four times as much while a snapshot is sent
+ *  1/16  applied entries for slow followers
  *  1/8   queued messages, 1/16 queued requests (EngineInbox)
  *  1/32  in flight to each follower
  * </pre>
@@ -20,7 +20,7 @@ import turtlelab.node.base.HeapLimit;
  * @param unappliedEntries committed entries that wait for the apply thread; beyond it a leader
  *     refuses proposals
  * @param retainedEntries applied entries kept in memory for slow followers: seconds of heavy load,
- *     since a follower that lost more needs a whole snapshot; four times as many while one is sent
+ *     since a follower that lost more needs a whole snapshot
  * @param retainedBytes and their bytes
  * @param waitingReads reads that wait for a round
  */

@@ -188,14 +188,14 @@ final class RaftState {
         return applied < commit && log.bytes() > config.limits().heldBytes();
     }
 
-    /** Drops applied entries beyond {@code times} the amount retained for slow followers. */
-    void trim(int times) {
+    /** Drops old applied entries. While a follower catches up, only their bytes are limited. */
+    void trim(boolean isAnyCatchingUp) {
         var limits = config.limits();
-        long upTo = Math.min(applied, log.lastIndex()) - (long) times * limits.retainedEntries();
-        if (upTo > log.start().index()) {
+        long upTo = Math.min(applied, log.lastIndex()) - limits.retainedEntries();
+        if (!isAnyCatchingUp && upTo > log.start().index()) {
             log.truncatePrefix(upTo);
         }
-        while (log.bytes() > (long) times * limits.retainedBytes()
+        while (log.bytes() > limits.retainedBytes()
                 && log.start().index() < Math.min(applied, log.lastIndex())) {
             log.truncatePrefix(log.start().index() + 1);
         }

@@ -14,6 +14,9 @@ import turtlelab.node.consensus.raft.tracker.Quorum;
 
 /** The leader's replicator, which tracks each peer's progress and decides what to send next. */
 final class Replication {
+    /** How long entries are kept for a member that was catching up and has fallen silent. */
+    private static final int MAX_SILENT_ELECTIONS = 10;
+
     private final RaftState state;
     private final Map<MemberId, Progress> peers = new TreeMap<>();
     private long round;
@@ -86,6 +89,11 @@ final class Replication {
                 retry(peer.getKey(), progress);
             }
             progress.onHeartbeatInterval();
+            if (hasCaughtUp(progress)
+                    || progress.silentTicks()
+                            > (long) MAX_SILENT_ELECTIONS * state.config.electionTicks()) {
+                progress.endCatchUp();
+            }
         }
     }
 
@@ -105,9 +113,20 @@ final class Replication {
         }
     }
 
-    boolean isSendingSnapshot() {
-        return peers.values().stream()
-                .anyMatch(progress -> progress.state() == Progress.State.SNAPSHOT);
+    boolean isAnyCatchingUp() {
+        for (var progress : peers.values()) {
+            if (progress.isCatchingUp()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether it has been sent all entries, and has acknowledged those that it lacked. */
+    private boolean hasCaughtUp(Progress progress) {
+        return progress.state() == Progress.State.REPLICATE
+                && progress.next() > state.commit()
+                && progress.match() >= progress.catchUpGoal();
     }
 
     private long matchOf(MemberId voter) {
@@ -139,7 +158,7 @@ final class Replication {
             if (!progress.active()) {
                 return false;
             }
-            progress.awaitSnapshot();
+            progress.awaitSnapshot(state.log.lastIndex());
             state.out.snapshotWanted(peer);
             return false;
         }

@@ -34,27 +34,19 @@ public final class FileLogDirectory implements LogDirectory {
     private final Path path;
     private final DirectoryLock lock;
     private final SegmentPreallocator spare;
-    private final WalMetrics metrics;
 
-    private FileLogDirectory(Path path, DirectoryLock lock, WalMetrics metrics) {
-        this.metrics = metrics;
+    private FileLogDirectory(Path path, DirectoryLock lock) {
         this.path = path;
         this.lock = lock;
         this.spare = new SegmentPreallocator(path.resolve("spare" + SegmentName.TEMPORARY));
     }
 
-    /** Opens the directory without exporting metrics. */
-    public static FileLogDirectory open(Path path) throws IOException {
-        return open(path, WalMetrics.unexported());
-    }
-
     /**
      * Opens and locks the directory, creating it if needed.
      *
-     * @param metrics records writes and syncs
      * @throws IOException on an I/O error, or if another process holds the lock
      */
-    public static FileLogDirectory open(Path path, WalMetrics metrics) throws IOException {
+    public static FileLogDirectory open(Path path) throws IOException {
         if (!Files.isDirectory(path)) {
             Files.createDirectories(path, DIRECTORY_MODE);
             var parent = path.toAbsolutePath().getParent();
@@ -64,7 +56,7 @@ public final class FileLogDirectory implements LogDirectory {
         }
         var lock = DirectoryLock.tryAcquire(path);
         if (lock.isPresent()) {
-            return new FileLogDirectory(path, lock.get(), metrics);
+            return new FileLogDirectory(path, lock.get());
         }
         throw new IOException(
                 "another turtled process is using \"%s\" and holds the file lock".formatted(path));
@@ -94,7 +86,7 @@ public final class FileLogDirectory implements LogDirectory {
     @Override
     public LogFile open(String name) throws IOException {
         var file = path.resolve(name);
-        return new FileLogFile(file, openChannel(file, READ, WRITE), metrics);
+        return new FileLogFile(file, openChannel(file, READ, WRITE));
     }
 
     @Override

@@ -16,13 +16,11 @@ final class FileLogFile implements LogFile {
     private final Path path;
     private final FileChannel channel;
     private final long size;
-    private final WalMetrics metrics;
 
-    FileLogFile(Path path, FileChannel channel, WalMetrics metrics) throws IOException {
+    FileLogFile(Path path, FileChannel channel) throws IOException {
         this.path = path;
         this.channel = channel;
         this.size = channel.size();
-        this.metrics = metrics;
     }
 
     @Override
@@ -32,7 +30,7 @@ final class FileLogFile implements LogFile {
 
     @Override
     public void write(long position, ByteBuffer bytes) throws IOException {
-        metrics.writtenBytes().add(bytes.remaining());
+
         try {
             for (long at = position; bytes.hasRemaining(); ) {
                 at += channel.write(bytes, at);
@@ -57,13 +55,12 @@ final class FileLogFile implements LogFile {
     /** Data only: the size does not change once the file is there. */
     @Override
     public void force() throws IOException {
-        long from = metrics.time().nanos();
+
         try {
             channel.force(false);
         } catch (IOException e) {
             throw DiskErrors.withFile(path, e);
         }
-        metrics.syncs().add(metrics.time().nanos() - from);
     }
 
     @Override

@@ -31,6 +31,13 @@ public interface LogStore extends AutoCloseable {
     void replay(long from, Consumer<RaftEntry> reader) throws IOException;
 
     /**
+     * Reads appended entries again; empty if they were released. It returns only entries of the
+     * previous entry's term, and the caller must be that term's leader: no other entries are sure
+     * not to have been replaced later in the log.
+     */
+    List<RaftEntry> read(EntryRange range) throws IOException;
+
+    /**
      * Writes the hard state, if not null, and consecutive entries. A first entry at or before the
      * last index replaces the suffix from its index. Durable only after the next {@link #sync}.
      */
@@ -68,4 +75,11 @@ public interface LogStore extends AutoCloseable {
             return entries.isEmpty() ? start : entries.getLast().position();
         }
     }
+
+    /**
+     * The entries after a position.
+     *
+     * @param maxBytes their size, which the first may exceed
+     */
+    record EntryRange(LogPosition previous, long last, int maxBytes) {}
 }

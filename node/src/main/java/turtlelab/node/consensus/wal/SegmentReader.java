@@ -124,6 +124,10 @@ final class SegmentReader {
         return name;
     }
 
+    int size() {
+        return bytes.limit();
+    }
+
     RecordWriter.Tail tail() {
         return new RecordWriter.Tail(offset, previous, syncedOffset);
     }

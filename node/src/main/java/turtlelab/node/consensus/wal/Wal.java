@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,6 +48,7 @@ public final class Wal implements LogStore {
     private final LogDirectory directory;
     private final int segmentBytes;
     private final ByteBuffer buffer;
+    private final WalEntryReader reader;
     private final List<WalRecovery.Segment> sealed = new ArrayList<>();
     private final boolean torn;
     private Recovered recovered = Recovered.NOTHING;
@@ -82,6 +84,7 @@ public final class Wal implements LogStore {
             throws IOException {
         this.directory = directory;
         this.segmentBytes = segmentBytes;
+        this.reader = new WalEntryReader(directory);
         this.buffer = ByteBuffer.allocateDirect(Math.min(segmentBytes, BUFFER_BYTES));
         try {
             var log = WalRecovery.read(directory, rules, newestBytes);
@@ -101,18 +104,20 @@ public final class Wal implements LogStore {
     }
 
     @Override
-    public void replay(long from, Consumer<RaftEntry> reader) throws IOException {
+    public void replay(long from, Consumer<RaftEntry> consumer) throws IOException {
         if (from <= lastReplayIndex) {
             WalRecovery.replay(
                     directory,
                     recoveredSegments,
-                    new WalRecovery.ReplayRange(from, lastReplayIndex, reader));
+                    new WalRecovery.ReplayRange(from, lastReplayIndex, consumer));
         }
     }
 
-    /** The position of the last entry. */
-    public LogPosition last() {
-        return last;
+    @Override
+    public List<RaftEntry> read(EntryRange range) throws IOException {
+        var names =
+                Stream.concat(sealed.stream().map(WalRecovery.Segment::name), Stream.of(current));
+        return reader.read(names.toList(), range);
     }
 
     /** Reports the current segment now, and every later one. */

@@ -66,6 +66,15 @@ final class WalFrame {
                 && size(length) <= segment.limit() - at;
     }
 
+    /** Whether a piece of a segment, read from this offset, begins with a valid header. */
+    boolean startsWithHeader(ByteBuffer piece, long number, int offset) {
+        return piece.limit() >= HEADER
+                && piece.get(HEADER - 1) == MARK
+                && piece.getInt(0) == headCrc(piece, 0, number, offset)
+                && piece.getInt(8) >= 0
+                && piece.getInt(8) <= MAX_PAYLOAD;
+    }
+
     /** Whether payload and padding are as they were written; only for a valid header. */
     boolean bodyValid(ByteBuffer segment, int at) {
         var length = segment.getInt(at + 8);

@@ -80,6 +80,9 @@ public final class ChunkFile extends DeterministicFileStore {
     protected void writeFully(@Nullable SFChunk chunk, long position, ByteBuffer bytes) {
         int length = bytes.remaining();
         if (position > 0) {
+            if (chunk != null) {
+                ChunkChecksum.addTo(bytes);
+            }
             change("write", () -> slots.write(position, bytes));
             writeCount.incrementAndGet();
             writeBytes.addAndGet(length);
@@ -127,6 +130,38 @@ public final class ChunkFile extends DeterministicFileStore {
         }
         super.readStoreHeader(recoveryMode);
         setSize(size);
+        if (found != null && lastChunkVersion() != found.version()) {
+            // MVStore would go on with an empty store, and the next sync would truncate the file.
+            throw damaged(
+                    "the newest commit, at offset "
+                            + found.block() * Superblock.BLOCK
+                            + ", is unreadable");
+        }
+    }
+
+    /**
+     * Compares every chunk that holds data with its checksum.
+     *
+     * @return false if some have none
+     * @throws MVStoreException if one is damaged
+     */
+    public boolean verifyChunks() throws IOException {
+        boolean allVerified = true;
+        for (var chunk : getChunks().values()) {
+            if (chunk.maxLenLive > 0) {
+                var extent = new Superblock.Extent((int) chunk.block, chunk.len, 0);
+                var finding = ChunkChecksum.verify(file, extent);
+                if (finding == ChunkChecksum.Finding.DAMAGED) {
+                    throw damaged("checksum mismatch in the chunk at offset " + extent.position());
+                }
+                allVerified &= finding == ChunkChecksum.Finding.INTACT;
+            }
+        }
+        return allVerified;
+    }
+
+    private static MVStoreException damaged(String finding) {
+        return new MVStoreException(DataUtils.ERROR_FILE_CORRUPT, finding);
     }
 
     @Override

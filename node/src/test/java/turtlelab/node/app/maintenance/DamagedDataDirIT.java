@@ -110,11 +110,13 @@ class DamagedDataDirIT {
     }
 
     /** Twice, since the first attempt must not create files that hide the damage. */
-    private void assertRefused() {
+    private void assertRefused() throws IOException {
+        var before = DataDirImage.of(member);
         for (int attempt = 0; attempt < 2; attempt++) {
             assertThatThrownBy(() -> node.start(node.entry()))
                     .hasMessageContaining("labctl replace");
         }
+        assertThat(DataDirImage.of(member).differencesTo(before)).isEmpty();
     }
 
     private void assertServes(String value, String... flags) throws Exception {

@@ -45,6 +45,14 @@ public final class MemoryLog implements LogStore {
     }
 
     @Override
+    public synchronized List<RaftEntry> read(EntryRange range) {
+        long next = range.previous().index() + 1;
+        return entries.stream()
+                .filter(it -> it.index() == next && it.term() == range.previous().term())
+                .toList();
+    }
+
+    @Override
     public void sync() throws IOException {
         check();
     }

@@ -49,4 +49,16 @@ final class PersistGateTest {
     private static RaftMessage accepted(long term, long match) {
         return new AppendAccepted(ME, LEADER, term, match);
     }
+
+    @Test
+    void aStalledDiskKeepsOnlyTheNewestMessages() {
+        gate.submitted(1);
+        for (int round = 1; round <= 5_000; round++) {
+            gate.hold(new RaftMessage.HeartbeatResponse(ME, LEADER, 3, round));
+        }
+        gate.persisted(1);
+        assertThat(gate.release())
+                .hasSizeLessThan(2_000)
+                .endsWith(new RaftMessage.HeartbeatResponse(ME, LEADER, 3, 5_000));
+    }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Random;
+import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,8 +57,26 @@ final class SlowLinkTest {
         assertThat(follower.installed()).isEqualTo(state);
     }
 
+    /** A round trip takes 0 to 400 ms, as with {@code delay 100ms --jitter 100ms}. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5})
+    void jitterDoesNotSlowAFastLink(int seed) {
+        var random = new Random(seed);
+        assertThat(transferAll(100_000, now -> now < 5 ? 0 : random.nextInt(40)))
+                .isLessThan(6 * ELECTION);
+    }
+
+    @Test
+    void aLinkWhoseLatencyRisesIsStillUsedWell() {
+        assertThat(transferAll(100_000, now -> now < 5 ? 0 : 60)).isLessThan(15 * ELECTION);
+    }
+
     /** The number of ticks it took. */
     private long transferAll(int bytesPerTick, int latency) {
+        return transferAll(bytesPerTick, _ -> latency);
+    }
+
+    private long transferAll(int bytesPerTick, LongUnaryOperator latencyAt) {
         long now = 0;
         while (follower.installed().length == 0 && now < 20_000) {
             now++;
@@ -67,7 +86,7 @@ final class SlowLinkTest {
             if (now % HEARTBEAT == 0) {
                 leader.sent.add(new RaftMessage.Heartbeat(LEADER, FOLLOWER, 1, 0, now));
             }
-            send(now, bytesPerTick, latency);
+            send(now, bytesPerTick, latencyAt);
             arrive(now);
             while (!follower.sent.isEmpty()) {
                 leader.traffic.received(follower.sent.removeFirst());
@@ -76,13 +95,13 @@ final class SlowLinkTest {
         return now;
     }
 
-    private void send(long now, int bytesPerTick, int latency) {
+    private void send(long now, int bytesPerTick, LongUnaryOperator latencyAt) {
         while (!leader.sent.isEmpty()) {
             var message = leader.sent.removeFirst();
             int data = message instanceof RaftMessage.SnapshotChunk it ? it.data().length() : 0;
             free = Math.max(free, (double) now) + (double) (data + MESSAGE_BYTES) / bytesPerTick;
             carried += data + (message instanceof RaftMessage.Heartbeat ? 0 : MESSAGE_BYTES);
-            link.add(new InFlight(message, now, free + latency));
+            link.add(new InFlight(message, now, free + latencyAt.applyAsLong(now)));
         }
     }
 

@@ -42,7 +42,7 @@ final class ReplicationTest {
 
         state.commitTo(10);
         state.applied(10, membership);
-        state.trim(1);
+        state.trim(false);
         assertThat(state.log.term(follower().next() - 1)).isNegative();
 
         replication.tick();

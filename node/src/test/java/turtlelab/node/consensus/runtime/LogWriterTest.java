@@ -167,6 +167,11 @@ final class LogWriterTest {
         }
 
         @Override
+        public List<RaftEntry> read(EntryRange range) {
+            return List.of();
+        }
+
+        @Override
         public void release(long upToIndex) {}
 
         @Override

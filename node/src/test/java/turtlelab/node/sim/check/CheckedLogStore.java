@@ -49,6 +49,13 @@ public final class CheckedLogStore implements LogStore {
     }
 
     @Override
+    public List<RaftEntry> read(EntryRange range) throws IOException {
+        var entries = log.read(range);
+        logModel.coverage.count(Fact.ENTRIES_BACKFILLED, entries.size());
+        return entries;
+    }
+
+    @Override
     public void sync() throws IOException {
         log.sync();
         logModel.synced();

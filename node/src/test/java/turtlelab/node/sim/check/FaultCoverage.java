@@ -57,6 +57,7 @@ public final class FaultCoverage {
         TORN_TAILS,
         ENTRIES_REPLAYED,
         ENTRIES_READ_AGAIN,
+        ENTRIES_BACKFILLED,
         POWER_LOSSES,
         KILLS,
         ORDERLY_STOPS,

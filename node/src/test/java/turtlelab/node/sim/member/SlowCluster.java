@@ -7,12 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.lease.Lessor;
 import turtlelab.node.lease.SimulatedLessors;
 import turtlelab.node.replica.LocalReplica;
 import turtlelab.node.sim.NodeBugs;
 import turtlelab.node.sim.SimulatedCluster;
+import turtlelab.node.sim.SimulatedNode;
 import turtlelab.node.sim.check.ClusterModel;
 import turtlelab.node.sim.check.FaultCoverage;
 import turtlelab.node.sim.check.SimulationTrace;
@@ -31,6 +33,10 @@ final class SlowCluster {
     private final SimulatedCluster cluster;
 
     SlowCluster(long seed) {
+        this(seed, _ -> {});
+    }
+
+    SlowCluster(long seed, Consumer<SimulatedCluster> setUp) {
         random = new SplittableRandom(seed);
         var faultCoverage = new FaultCoverage();
         var world =
@@ -43,6 +49,7 @@ final class SlowCluster {
                 new SimulatedCluster(
                         world, random.split(), new FullMemberStack(seed), NodeBugs.NONE);
         cluster.setLinkDelay(Duration.ofMillis(1));
+        setUp.accept(cluster);
         cluster.bootstrap(random.nextBoolean() ? 3 : 5);
         for (var node : cluster.running()) {
             node.setStateSlowness(1);
@@ -70,7 +77,31 @@ final class SlowCluster {
     }
 
     void stallDisk(LocalReplica replica) {
-        cluster.running().get(replicas.indexOf(replica)).setDiskSlowness(Integer.MAX_VALUE);
+        nodeOf(replica).setDiskSlowness(Integer.MAX_VALUE);
+    }
+
+    void slowDisk(LocalReplica replica, int maxMillis) {
+        nodeOf(replica).setDiskSlowness(maxMillis / 2);
+    }
+
+    void isolate(LocalReplica replica) {
+        cluster.isolate(nodeOf(replica).number());
+    }
+
+    /** Draws a jitter of up to a fifth of the election timeout. */
+    void reconnect(LocalReplica replica, int bytesPerSecond) {
+        cluster.reconnect(
+                nodeOf(replica).number(), bytesPerSecond, Duration.ofMillis(random.nextInt(40)));
+    }
+
+    /** Runs an action at this interval for the rest of the run. */
+    void repeat(int millis, Runnable action) {
+        action.run();
+        scheduler.after(millis * VirtualScheduler.MILLI, () -> repeat(millis, action));
+    }
+
+    private SimulatedNode nodeOf(LocalReplica replica) {
+        return cluster.running().get(replicas.indexOf(replica));
     }
 
     LocalReplica anyMember() {
@@ -106,7 +137,7 @@ final class SlowCluster {
         return future.join();
     }
 
-    private void advance(int millis) {
+    void advance(int millis) {
         scheduler.runUntil(scheduler.nanos() + millis * VirtualScheduler.MILLI);
     }
 }

@@ -30,6 +30,7 @@ public final class Progress {
     private boolean ackedSinceHeartbeat = true;
     private long sentCommit;
     private long lastRound;
+    private long catchUpGoal;
 
     public Progress(long next, boolean active, int maxInFlight, int maxBytes) {
         this.next = next;
@@ -157,9 +158,25 @@ public final class Progress {
         probeSent = true;
     }
 
-    public void awaitSnapshot() {
+    /** Waits for a snapshot, or for entries from the WAL. The leader's log ends at {@code last}. */
+    public void awaitSnapshot(long last) {
         state = State.SNAPSHOT;
+        catchUpGoal = last;
         inFlight.clear();
+    }
+
+    /** Whether it needed a snapshot, and the leader still keeps the entries after that for it. */
+    public boolean isCatchingUp() {
+        return catchUpGoal > 0;
+    }
+
+    /** The last index of the leader when it fell behind the log in memory. */
+    public long catchUpGoal() {
+        return catchUpGoal;
+    }
+
+    public void endCatchUp() {
+        catchUpGoal = 0;
     }
 
     /** A heartbeat interval is over: another probe may go out. */

@@ -76,7 +76,7 @@ final class ProgressTest {
 
     @Test
     void nothingIsSentWhileASnapshotIsUnderWay() {
-        progress.awaitSnapshot();
+        progress.awaitSnapshot(20);
         assertThat(progress.maySend()).isFalse();
         progress.onHeartbeatInterval();
         assertThat(progress.maySend()).isFalse();

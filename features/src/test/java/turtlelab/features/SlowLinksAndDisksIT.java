@@ -1,0 +1,162 @@
+package turtlelab.features;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.base.InParallel;
+import turtlelab.common.base.Json;
+import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.fixture.StartsCluster;
+import turtlelab.common.http.SimpleHttp;
+import turtlelab.features.fixture.CommandLineLab;
+
+/** Tests what clients and monitoring see of one lab under network and disk faults. */
+@StartsCluster
+class SlowLinksAndDisksIT {
+    private static final String NETWORK = "127.0.97";
+    private static final List<String> MEMBERS = List.of(url(1), url(2), url(3));
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(60);
+    private static final int LEASES = 1_000;
+
+    private static CommandLineLab lab;
+
+    @BeforeAll
+    static void up(@TempDir Path folder) throws Exception {
+        lab = new CommandLineLab(folder, NETWORK);
+        lab.succeed("up");
+    }
+
+    @AfterAll
+    static void down() throws Exception {
+        lab.close();
+    }
+
+    @AfterEach
+    void heal() throws Exception {
+        lab.succeed("fault heal");
+    }
+
+    @Test
+    void aSlowDiskShowsInTheFsyncAndCommitDurations() throws Exception {
+        var metrics =
+                List.of(
+                        "etcd_disk_wal_fsync_duration_seconds",
+                        "etcd_disk_backend_commit_duration_seconds");
+        var before = metrics.stream().map(it -> countSlow(it, "0.256")).toList();
+        lab.succeed("fault add disk-slow turtle1 300ms");
+        for (int i = 0; i < metrics.size(); i++) {
+            var metric = metrics.get(i);
+            double expected = before.get(i) + 2;
+            lab.await(
+                    () ->
+                            post(url(1), "/kv/put", "{\"key\":\"aw==\"}").contains("header")
+                                    && countSlow(metric, "0.256") >= expected);
+        }
+    }
+
+    @Test
+    void aDelayShowsInThePeerRoundTrip() throws Exception {
+        var metric = "etcd_network_peer_round_trip_time_seconds";
+        double before = countSlow(metric, "0.2048");
+        lab.succeed("fault add delay turtle1 150ms");
+        lab.await(() -> countSlow(metric, "0.2048") >= before + 2);
+    }
+
+    @Test
+    void aPartitionShowsInDisconnectsAndSendFailures() throws Exception {
+        var disconnects = "etcd_network_disconnected_peers_total";
+        var failures = "etcd_network_peer_sent_failures_total";
+        double disconnectsBefore = sum(disconnects, "");
+        double failuresBefore = sum(failures, "");
+        lab.succeed("fault add isolate turtle1");
+        lab.await(
+                () ->
+                        sum(disconnects, "") >= disconnectsBefore + 2
+                                && sum(failures, "") > failuresBefore);
+        assertThat(sum("etcd_network_active_peers", "")).isZero();
+    }
+
+    /** One at a time they would take 400 s, far longer than they live. */
+    @Test
+    void aThousandLeasesOnOneStreamSurviveADelayAtEveryMember() throws Exception {
+        lab.await(() -> post(url(1), "/kv/range", "{\"key\":\"aw==\"}").contains("header"));
+        var lanes = IntStream.range(0, 10).boxed().toList();
+        InParallel.forEach(
+                lanes,
+                lane -> {
+                    for (int id = lane + 1; id <= LEASES; id += lanes.size()) {
+                        assertThat(
+                                        post(
+                                                url(1),
+                                                "/lease/grant",
+                                                "{\"ID\":%d,\"TTL\":120}".formatted(id)))
+                                .contains("\"TTL\":\"120\"");
+                    }
+                });
+        lab.succeed("fault add delay all 200ms");
+        var ids = IntStream.rangeClosed(1, LEASES).mapToObj(String::valueOf).toList();
+        var body = ids.stream().map(id -> "{\"ID\":" + id + "}").collect(Collectors.joining());
+        InParallel.forEach(
+                MEMBERS,
+                member -> {
+                    var results =
+                            post(member, "/lease/keepalive", body)
+                                    .lines()
+                                    .map(line -> Json.read(line).path("result"))
+                                    .toList();
+                    assertThat(results).map(it -> it.path("ID").asText()).isEqualTo(ids);
+                    assertThat(results).allMatch(it -> it.path("TTL").asInt() == 120);
+                });
+    }
+
+    /** The observations of turtle1's histogram above a bucket's bound. */
+    private static double countSlow(String histogram, String bound) {
+        var page = metrics();
+        assertThat(page).contains("le=\"" + bound + "\"");
+        return sum(page, histogram + "_count", "")
+                - sum(page, histogram + "_bucket", "le=\"" + bound + "\"");
+    }
+
+    private static double sum(String metric, String label) {
+        return sum(metrics(), metric, label);
+    }
+
+    private static double sum(String page, String metric, String label) {
+        return page.lines()
+                .filter(it -> it.startsWith(metric) && it.contains(label))
+                .mapToDouble(it -> Double.parseDouble(it.substring(it.lastIndexOf(' '))))
+                .sum();
+    }
+
+    private static String metrics() {
+        return send(SimpleHttp.Request.get(url(1) + "/metrics"));
+    }
+
+    private static String post(String member, String path, String json) {
+        return send(
+                new SimpleHttp.Request("POST", member + "/v3" + path, "application/json", json));
+    }
+
+    private static String send(SimpleHttp.Request request) {
+        try {
+            return SimpleHttp.send(request, TIMEOUT).body();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String url(int turtle) {
+        return "http://%s.%d:2379".formatted(NETWORK, turtle + 1);
+    }
+}
