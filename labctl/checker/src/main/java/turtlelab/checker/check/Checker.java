@@ -33,6 +33,7 @@ public final class Checker {
     private final CompactionChecker compactions = new CompactionChecker();
     private final WatchReplayChecker replays = new WatchReplayChecker(model, compactions);
     private final LeaseModel leases = new LeaseModel(model);
+    private final KeepAliveChecker keepAlives = new KeepAliveChecker();
     private final RevisionClock clock = new RevisionClock();
     private final FaultFreePeriods periods = new FaultFreePeriods();
     private final AvailabilityChecker availability = new AvailabilityChecker(periods);
@@ -96,7 +97,7 @@ public final class Checker {
                                 availability.result(),
                                 crashes.result()));
         results.addAll(replays.results());
-        results.addAll(new LeaseChecker(model, periods, clock).results(leases));
+        results.addAll(new LeaseChecker(model, periods, clock).results(leases, keepAlives));
         results.sort(Comparator.comparing(CheckResult::guarantee));
         return results;
     }
@@ -105,6 +106,7 @@ public final class Checker {
         timelineBuilder.accept(line);
         recovery.accept(line, number);
         periods.accept(line);
+
         switch (line) {
             case HistoryLine.Begin first -> {
                 HistoryAssumptions.require(first, number);
@@ -114,6 +116,7 @@ public final class Checker {
                 crashes.expect(first);
             }
             case HistoryLine.Events events -> watches.accept(events, number);
+            case HistoryLine.Leader leader -> keepAlives.accept(leader);
             case HistoryLine.Resumed _ -> watches.resumed();
             case HistoryLine.Skipped skipped -> watches.accept(skipped, number);
             case HistoryLine.Crash crash -> crashes.accept(crash, number);
@@ -146,6 +149,7 @@ public final class Checker {
         order.accept(operation, number);
         compactions.accept(operation, number);
         leases.accept(operation, number);
+        keepAlives.accept(operation, number);
         clock.accept(operation, number);
         if (operation.reply().succeeded() && operation.request().accessesKeys()) {
             reads.accept(operation, number);

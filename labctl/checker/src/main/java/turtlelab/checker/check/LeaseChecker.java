@@ -27,7 +27,8 @@ final class LeaseChecker {
         this.clock = clock;
     }
 
-    List<CheckResult> results(LeaseModel leases) {
+    List<CheckResult> results(LeaseModel leases, KeepAliveChecker keepAlives) {
+        keepAlives.check(leases, early);
         for (var lease : leases.all()) {
             checkNotEarly(lease);
             checkNotOverdue(lease);

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import turtlelab.checker.history.OpReply;
 import turtlelab.checker.history.OpRequest;
 
@@ -76,6 +77,12 @@ final class AnomalyInjector implements CheckClient {
         return injects(Anomaly.FAILED_WRITE_APPLIED)
                 ? OpReply.error(OpReply.Outcome.FAILED, "no connection")
                 : reply;
+    }
+
+    @Override
+    public void keepAliveAll(List<Long> leases, Consumer<OpReply> replies)
+            throws InterruptedException {
+        delegate.keepAliveAll(leases, replies);
     }
 
     @Override

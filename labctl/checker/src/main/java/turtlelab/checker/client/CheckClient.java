@@ -1,7 +1,9 @@
 package turtlelab.checker.client;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import turtlelab.checker.history.OpReply;
 import turtlelab.checker.history.OpRequest;
 import turtlelab.checker.history.WatchReply;
@@ -13,6 +15,13 @@ public interface CheckClient extends AutoCloseable {
 
     /** Sends the request once, with a timeout. */
     OpReply send(OpRequest request);
+
+    /**
+     * Sends a keepalive for each lease on one stream, without waiting for responses in between.
+     *
+     * @param replies receives one reply per lease, in order, as it arrives
+     */
+    void keepAliveAll(List<Long> leases, Consumer<OpReply> replies) throws InterruptedException;
 
     /** Delivers watch responses until the time is up, the stream fails or the listener ends it. */
     void watch(WatchSpec spec, WatchListener listener) throws InterruptedException;

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import turtlelab.api.CompactionRequest;
 import turtlelab.api.DefragmentRequest;
@@ -42,6 +43,7 @@ public final class GrpcCheckClient implements CheckClient {
 
     private static final int SMALL_WINDOW_BYTES = 8 << 10;
     private static final Duration HASH_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration KEEPALIVE_STREAM_TIMEOUT = Duration.ofSeconds(15);
 
     private final String name;
     private final ManagedChannel channel;
@@ -169,6 +171,43 @@ public final class GrpcCheckClient implements CheckClient {
 
     private static OpReply at(ResponseHeader header, boolean wrote) {
         return OpReply.at(header.getRevision(), wrote, List.of());
+    }
+
+    @Override
+    public void keepAliveAll(List<Long> leases, Consumer<OpReply> replies)
+            throws InterruptedException {
+        int answered = 0;
+        var why = "the stream ended";
+        try {
+            var call =
+                    authenticated(
+                            channel,
+                            KEEPALIVE_STREAM_TIMEOUT,
+                            it ->
+                                    ClientCalls.blockingBidiStreamingCall(
+                                            it,
+                                            LeaseGrpc.getLeaseKeepAliveMethod(),
+                                            CallOptions.DEFAULT));
+            try {
+                for (long lease : leases) {
+                    call.write(LeaseKeepAliveRequest.newBuilder().setID(lease).build());
+                }
+                call.halfClose();
+                for (var next = call.read();
+                        next != null && next.getID() == leases.get(answered);
+                        next = answered < leases.size() ? call.read() : null) {
+                    answered++;
+                    replies.accept(OpReply.ofLease(next.getTTL()));
+                }
+            } finally {
+                call.cancel("the keepalives are over", null);
+            }
+        } catch (StatusException | StatusRuntimeException e) {
+            why = String.valueOf(Status.fromThrowable(e).getDescription());
+        }
+        for (; answered < leases.size(); answered++) {
+            replies.accept(OpReply.error(OpReply.Outcome.UNKNOWN, why));
+        }
     }
 
     @Override

@@ -24,6 +24,7 @@ public enum AnomalyKind {
     STALE_PROGRESS("stale-progress"),
     INCONSISTENT_COMPACTION("inconsistent-compaction"),
     EARLY_EXPIRY("early-expiry"),
+    LATE_KEEPALIVE("late-keepalive"),
     OVERDUE_EXPIRY("overdue-expiry"),
     KEY_OUTLIVES_LEASE("key-outlives-lease"),
     LEASE_USED_AFTER_END("lease-used-after-end"),

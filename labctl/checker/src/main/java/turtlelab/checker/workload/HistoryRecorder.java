@@ -74,9 +74,11 @@ public final class HistoryRecorder implements AutoCloseable {
             watchers.add(watcher);
             observers.start("watch", watcher::watchOnce);
             observers.start("role", watcher::pollRole);
+            var next = members.get((members.indexOf(member) + 1) % members.size());
             for (var workloads : workloadsByClient(plan)) {
                 var client = new RecordingClient(member, sink, random.split());
-                startClient(new OperationGenerator(client, known), workloads, plan);
+                var neighbour = new RecordingClient(next, sink, new SplittableRandom(0));
+                startClient(new OperationGenerator(client, neighbour, known), workloads, plan);
             }
         }
     }

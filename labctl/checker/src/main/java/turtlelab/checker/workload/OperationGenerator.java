@@ -6,8 +6,13 @@ import turtlelab.checker.history.OpRequest;
 import turtlelab.checker.history.OpRequest.Guard;
 import turtlelab.checker.history.OpRequest.Write;
 
-/** A generator of one client's operations for each {@link Workload}. */
-record OperationGenerator(RecordingClient client, KnownRevisions revisions) {
+/**
+ * A generator of one client's operations for each {@link Workload}.
+ *
+ * @param neighbour a client of the next member
+ */
+record OperationGenerator(
+        RecordingClient client, RecordingClient neighbour, KnownRevisions revisions) {
 
     /** Few keys, so that clients contend. */
     private static final int KEYS = 8;
@@ -36,6 +41,7 @@ record OperationGenerator(RecordingClient client, KnownRevisions revisions) {
             case COMPACTION -> past.compact();
             case DEFRAGMENTATION -> past.defragment();
             case OLD_TXN -> past.readAndWrite(key);
+            case MANY_LEASES -> new ManyLeasesGenerator(client, neighbour).runOnce();
             case ALL -> throw new IllegalArgumentException("the workloads are not expanded");
         }
     }

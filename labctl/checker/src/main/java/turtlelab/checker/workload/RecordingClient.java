@@ -1,12 +1,15 @@
 package turtlelab.checker.workload;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SplittableRandom;
 import turtlelab.checker.client.CheckClient;
 import turtlelab.checker.client.WatchSpec;
 import turtlelab.checker.history.HistoryLine;
 import turtlelab.checker.history.OpReply;
 import turtlelab.checker.history.OpRequest;
+import turtlelab.common.base.InParallel;
 
 /** A single-threaded client of one member. It sends each request once, and records it. */
 final class RecordingClient {
@@ -48,6 +51,42 @@ final class RecordingClient {
         if (!reply.served()) {
             pause(ERROR_BACKOFF);
         }
+        return reply;
+    }
+
+    /** Sends requests concurrently, each as a client of its own. */
+    List<OpReply> sendAll(List<OpRequest> requests) throws InterruptedException {
+        return InParallel.map(
+                requests,
+                request -> {
+                    long at = sink.now();
+                    return recordAlone(request, at, member.send(request));
+                });
+    }
+
+    /**
+     * Renews leases on one stream, each as a client of its own. Another thread may use this client.
+     */
+    List<OpReply> keepAliveAll(List<Long> leases) throws InterruptedException {
+        var replies = new ArrayList<OpReply>();
+        long at = sink.now();
+        member.keepAliveAll(
+                leases,
+                reply ->
+                        replies.add(
+                                recordAlone(
+                                        OpRequest.withLease(
+                                                OpRequest.Type.KEEPALIVE,
+                                                leases.get(replies.size())),
+                                        at,
+                                        reply)));
+        return replies;
+    }
+
+    private OpReply recordAlone(OpRequest request, long at, OpReply reply) {
+        sink.write(
+                new HistoryLine.Operation(
+                        sink.newClient(), member.name(), at, sink.now(), request, reply));
         return reply;
     }
 

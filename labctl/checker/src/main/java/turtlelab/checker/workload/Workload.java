@@ -39,6 +39,8 @@ public enum Workload {
     DEFRAGMENTATION,
     /** Transactions that read at a past, compacted or future revision, and write. */
     OLD_TXN,
+    /** A hundred leases that are kept alive on one stream, then revoked at another member. */
+    MANY_LEASES,
     /** All of the above. */
     ALL;
 

@@ -5,6 +5,7 @@ import static turtlelab.checker.fixture.EpisodeGenerator.TTL;
 
 import java.util.List;
 import turtlelab.checker.fixture.HistoryEditor;
+import turtlelab.checker.history.HistoryLine;
 import turtlelab.checker.history.HistoryLine.Operation;
 import turtlelab.checker.history.OpReply;
 import turtlelab.checker.history.OpReply.Rejection;
@@ -31,6 +32,45 @@ final class LeaseMutations {
         history.reply(
                 history.operation(it -> it.reply().wrote() && it.request().lease() != 0),
                 Rejection.LEASE_NOT_FOUND.reply());
+    }
+
+    @Violates(guarantee = Guarantee.LEASES, kind = AnomalyKind.LATE_KEEPALIVE)
+    static void aKeepaliveWaitsAtAWorkingLeader(HistoryEditor history) {
+        addLateKeepAlive(history, "turtle1", 5);
+    }
+
+    /**
+     * Adds a lease of 5 s that expires while turtle1 leads, and its member grants for so many
+     * seconds.
+     */
+    static void addLateKeepAlive(HistoryEditor history, String member, int servedSeconds) {
+        var end = history.lines.removeLast();
+        long at = end.at() + SECOND;
+        long lease = 1L << 60;
+        history.lines.add(new HistoryLine.Leader("turtle1", at, 99));
+        history.lines.add(
+                new Operation(
+                        1, member, at, at + 1, OpRequest.grant(lease, 5), OpReply.ofLease(5)));
+        for (int i = 0; i < servedSeconds; i++) {
+            long sent = at + i * SECOND + 10;
+            history.lines.add(
+                    new Operation(
+                            1,
+                            member,
+                            sent,
+                            sent + 1,
+                            OpRequest.grant(lease + 1 + i, 5),
+                            OpReply.ofLease(5)));
+        }
+        history.lines.add(
+                new Operation(
+                        2,
+                        member,
+                        at + 2,
+                        at + 6 * SECOND,
+                        OpRequest.withLease(OpRequest.Type.KEEPALIVE, lease),
+                        OpReply.ofLease(0)));
+        history.lines.add(new HistoryLine.End(at + 7 * SECOND, ""));
     }
 
     @Violates(guarantee = Guarantee.EXPIRY, kind = AnomalyKind.OVERDUE_EXPIRY)

@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import turtlelab.checker.fixture.EpisodeGenerator;
 import turtlelab.checker.fixture.HistoryEditor;
@@ -88,5 +89,13 @@ class MutatedHistoriesTest {
                     .as("seed %d", seed)
                     .noneMatch(it -> it.validity() == Validity.BROKEN);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"turtle2, 5", "turtle1, 2"})
+    void aLateKeepaliveAtAFollowerOrAStalledLeaderIsNoViolation(String member, int servedSeconds) {
+        var history = new HistoryEditor(VALID.getFirst(), 0);
+        LeaseMutations.addLateKeepAlive(history, member, servedSeconds);
+        assertThat(history.verdict().results()).noneMatch(it -> it.validity() == Validity.BROKEN);
     }
 }

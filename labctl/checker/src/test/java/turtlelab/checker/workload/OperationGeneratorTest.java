@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import turtlelab.checker.client.CheckClient;
 import turtlelab.checker.client.WatchSpec;
@@ -29,7 +32,7 @@ class OperationGeneratorTest {
     }
 
     private static final class AcceptingMember implements CheckClient {
-        final List<OpRequest> requests = new ArrayList<>();
+        final List<OpRequest> requests = Collections.synchronizedList(new ArrayList<>());
 
         @Override
         public OpReply send(OpRequest request) {
@@ -40,6 +43,11 @@ class OperationGeneratorTest {
         @Override
         public String name() {
             return "a";
+        }
+
+        @Override
+        public void keepAliveAll(List<Long> leases, Consumer<OpReply> replies) {
+            leases.forEach(_ -> replies.accept(OpReply.ofLease(1)));
         }
 
         @Override
@@ -73,14 +81,15 @@ class OperationGeneratorTest {
         known.noteDelivered(500);
         for (int i = 0; i < 100; i++) {
             client.nextRound();
-            new OperationGenerator(client, known).runOnce(workload);
+            new OperationGenerator(client, client, known).runOnce(workload);
         }
         return member.requests;
     }
 
     @Test
     void aSeedRepeatsTheRequests() throws Exception {
-        for (var workload : Workload.expand(List.of(Workload.ALL))) {
+        var sequential = EnumSet.complementOf(EnumSet.of(Workload.ALL, Workload.MANY_LEASES));
+        for (var workload : sequential) {
             assertThat(requests(workload, 1)).as("%s", workload).isEqualTo(requests(workload, 1));
         }
         assertThat(requests(Workload.KEYS, 1)).isNotEqualTo(requests(Workload.KEYS, 2));
