@@ -17,13 +17,15 @@ import java.util.stream.Stream;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.commons.support.ReflectionSupport;
 import turtlelab.common.base.Json;
 import turtlelab.features.fixture.CommandLineLab;
 
 /**
- * Exit codes, JSON, stored files and Gherkin steps as recorded from version 0.1.0. Never edit the
- * golden files.
+ * Exit codes, JSON, stored files and Gherkin steps as recorded from versions 0.1.0 and 0.1.1. Never
+ * edit the golden files.
  */
 class CompatibilityIT {
     private static final Path GOLDEN = Path.of("src/test/resources/compatibility/13f3e079");
@@ -36,9 +38,11 @@ class CompatibilityIT {
 
     @TempDir Path folder;
 
-    @Test
-    void storedCertificatesFaultsHistoriesLessonsAndProgressOpen() throws Exception {
-        try (var zip = new ZipInputStream(Files.newInputStream(GOLDEN.resolve("stored.zip")))) {
+    @ParameterizedTest
+    @ValueSource(strings = {"13f3e079", "77229422"})
+    void storedCertificatesFaultsHistoriesLessonsAndProgressOpen(String commit) throws Exception {
+        var golden = GOLDEN.resolveSibling(commit);
+        try (var zip = new ZipInputStream(Files.newInputStream(golden.resolve("stored.zip")))) {
             for (var entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 var target = folder.resolve(entry.getName());
                 if (entry.isDirectory()) {
@@ -48,12 +52,12 @@ class CompatibilityIT {
                 }
             }
         }
-        replay("stored.jsonl", key -> !PROSE.contains(key));
+        replay(golden.resolve("stored.jsonl"), key -> !PROSE.contains(key));
     }
 
     @Test
     void commandsOnARunningLabKeepTheirExitCodesAndJson() throws Exception {
-        replay("live.jsonl", ENUMERATIONS::contains);
+        replay(GOLDEN.resolve("live.jsonl"), ENUMERATIONS::contains);
     }
 
     @Test
@@ -80,9 +84,9 @@ class CompatibilityIT {
         assertThat(steps).containsAll(Files.readAllLines(GOLDEN.resolve("steps.txt")));
     }
 
-    private void replay(String transcript, Predicate<String> exact) throws Exception {
+    private void replay(Path transcript, Predicate<String> exact) throws Exception {
         try (var lab = new CommandLineLab(folder, "127.0.91")) {
-            for (var line : Files.readAllLines(GOLDEN.resolve(transcript))) {
+            for (var line : Files.readAllLines(transcript)) {
                 var golden = Json.read(line);
                 var command = golden.path("command").asText();
                 var result = lab.run(command);

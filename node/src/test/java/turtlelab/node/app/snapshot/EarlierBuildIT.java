@@ -16,7 +16,7 @@ class EarlierBuildIT {
     @TempDir private Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {SnapshotFixtures.EARLIER_BUILD, "13f3e079.zip"})
+    @ValueSource(strings = {SnapshotFixtures.EARLIER_BUILD, "13f3e079.zip", "77229422.zip"})
     void aNodeStartsFromItsDataDir(String archive) throws Exception {
         try (var node = new TestNode(folder, 187, 1)) {
             SnapshotFixtures.unpack(archive, folder);
@@ -26,7 +26,7 @@ class EarlierBuildIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {SnapshotFixtures.EARLIER_BUILD, "13f3e079.zip"})
+    @ValueSource(strings = {SnapshotFixtures.EARLIER_BUILD, "13f3e079.zip", "77229422.zip"})
     void itsSnapshotIsRestored(String archive) throws Exception {
         try (var node = new TestNode(folder, 187, 2)) {
             var file = SnapshotFixtures.unpack(archive, folder);
