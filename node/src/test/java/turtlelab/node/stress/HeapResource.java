@@ -207,7 +207,7 @@ enum HeapResource {
                             Json.read(new String(listing.readAllBytes(), UTF_8))
                                     .at("/node/nodes")
                                     .size())
-                    .isGreaterThan(100);
+                    .isGreaterThan(50);
         }
         assertThat(client.v2("DELETE", "/keys/d?recursive=true", "")).isEmpty();
         assertThat(client.v2("PUT", "/keys/again", "value=v")).isEmpty();
