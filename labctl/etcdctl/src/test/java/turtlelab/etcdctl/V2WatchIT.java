@@ -123,7 +123,7 @@ class V2WatchIT {
         var endless = process("watch", "--forever", "k");
         try (var out = new BufferedReader(new InputStreamReader(endless.getInputStream(), UTF_8))) {
             assertThat(out.readLine()).isEqualTo("new");
-            new ProcessBuilder("kill", "-INT", String.valueOf(endless.pid())).start().waitFor();
+            new ProcessBuilder("/bin/sh", "-c", "kill -INT " + endless.pid()).start().waitFor();
             assertThat(endless.waitFor(TestTimeouts.seconds(20), TimeUnit.SECONDS)).isTrue();
             assertThat(endless.exitValue()).isZero();
         } finally {

@@ -1,6 +1,5 @@
 package turtlelab.labctl.lab.preflight;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
@@ -46,16 +45,16 @@ public record ResourceCheck(Engine engine, String heap, Path folder, Path proc) 
     /** Checks the disk space for starting this many nodes. */
     public Diagnostic disk(int nodes) {
         var there = nearestExisting(folder);
-        try {
-            long free = Files.getFileStore(there).getUsableSpace();
-            var what = "disk: %s free at %s".formatted(SizeFormat.of(free), there);
-            var need = new Need(nodes, free, MIN_DISK, RECOMMENDED_DISK);
-            return enough(what, need, "free disk space: see `df -h`");
-        } catch (IOException e) {
+        // Files.getFileStore fails in a chroot, whose root is no mount point.
+        var volume = there.toFile();
+        if (volume.getTotalSpace() == 0) {
             return Diagnostic.problem(
-                    "disk: cannot inspect %s: %s".formatted(there, e.getMessage()),
-                    "check the folder's permissions");
+                    "disk: cannot inspect " + there, "check the folder's permissions");
         }
+        long free = volume.getUsableSpace();
+        var what = "disk: %s free at %s".formatted(SizeFormat.of(free), there);
+        var need = new Need(nodes, free, MIN_DISK, RECOMMENDED_DISK);
+        return enough(what, need, "free disk space: see `df -h`");
     }
 
     /**
