@@ -105,7 +105,7 @@ class SeededDamageIT {
                         .matcher(new String(bytes, ISO_8859_1))
                         .results()
                         .filter(it -> it.start() % 4096 == 0)
-                        .max(Comparator.comparing(it -> Integer.parseInt(it.group(1), 16)))
+                        .max(Comparator.comparingInt(it -> Integer.parseInt(it.group(1), 16)))
                         .orElseThrow();
         bytes[header.start()]++;
         assertThat(start(stopped.with(STATE, bytes)).orElseThrow()).contains("state.mv is damaged");
