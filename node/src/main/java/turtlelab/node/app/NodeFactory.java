@@ -9,6 +9,7 @@ import org.slf4j.LoggerFactory;
 import turtlelab.node.app.security.SecurityConfig;
 import turtlelab.node.auth.SimpleTokens;
 import turtlelab.node.auto.ReconcileLoop;
+import turtlelab.node.base.DurationHistogram;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.engine.EngineConfig;
 import turtlelab.node.consensus.raft.RaftConfig;
@@ -101,7 +102,10 @@ record NodeFactory(
         if (config.behaviour().forceNewCluster()) {
             wal.forceNewCluster(identity, replica.recovered());
         }
-        return wal.open(identity, replica.recovered(), metrics);
+        // As in etcd, a sync that is skipped is not counted.
+        var unsynced = new WalMetrics(time, DurationHistogram.ofDisk(), metrics.writtenBytes());
+        return wal.open(
+                identity, replica.recovered(), config.directories().synced() ? metrics : unsynced);
     }
 
     /** Takes over the storage, and closes it on failure. */
