@@ -37,11 +37,11 @@ class GoFormTest {
     @Test
     void aDamagedFormIsParsedOrRefused() {
         var sample =
-                String.join(
-                        "\n",
-                        "application/x-www-form-urlencoded; charset=\"utf-8\"",
-                        "value=a+%C3%A4%26&ttl=5",
-                        "prevExist=true&dir");
+                """
+                application/x-www-form-urlencoded; charset="utf-8"
+                value=a+%C3%A4%26&ttl=5
+                prevExist=true&dir
+                """;
         ByteMutator.fuzz(
                 List.of(sample.getBytes(UTF_8)),
                 4_000,
