@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -68,7 +69,9 @@ final class SnapshotCatchUpIT {
         assertThat(heard.get("new")).isEqualTo(fromTo(2, last));
         assertThat(heard.get("old")).isEqualTo(fromTo(2, last));
         assertThat(heard.get("later")).isEqualTo(fromTo(150, last));
-        assertThat(follower.fetch("/metrics")).containsPattern(SNAPSHOTS_RECEIVED);
+        // The snapshot is counted after its events have become visible.
+        var received = Pattern.compile(SNAPSHOTS_RECEIVED).asPredicate();
+        eventually(() -> received.test(follower.fetch("/metrics")));
     }
 
     @Test
