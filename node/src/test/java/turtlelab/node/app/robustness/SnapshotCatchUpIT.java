@@ -57,6 +57,9 @@ final class SnapshotCatchUpIT {
         eventually(() -> heard.get("new").size() == 10);
 
         proxy.block();
+        // For a follower that still counts as active, the leader would keep its log.
+        var id = follower.node().replica().self();
+        eventually(() -> !leader(nodes).status().progress().get(id).recentlyActive());
         put(nodes, PUTS);
         assertThat(heard.get("new")).hasSize(10);
         proxy.open();
