@@ -59,6 +59,9 @@ public final class HeapShares {
 
     public static final long WATCHES = part(2);
 
+    /** Each has a connection of its own. Like the page cache, they have no part to themselves. */
+    public static final long V2_WATCHES = part(8);
+
     /** The state file's page cache, in megabytes. */
     public static final int PAGES_MB = Math.toIntExact(Math.clamp(part(2) >> 20, 1, 16));
 

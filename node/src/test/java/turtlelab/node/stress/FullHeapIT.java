@@ -1,17 +1,21 @@
 package turtlelab.node.stress;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static turtlelab.node.base.Eventually.eventually;
 
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -105,6 +109,87 @@ final class FullHeapIT {
         assertThatThrownBy(() -> KVGrpc.newBlockingStub(client.channel()).txn(txn))
                 .hasMessageContaining("too many elements");
         assertThat(node.put("still", "serving")).as(process::output).isTrue();
+    }
+
+    @Test
+    void theKeysOfALargeLeaseAreNotListed() throws Exception {
+        var node = new TestNode(directory, NETWORK, 1);
+        awaitIndex(node, start(node, node.entry()), 3);
+        var client = connect(node);
+        var listing = "{\"ID\":%d,\"keys\":true}".formatted(HeapResource.LEASE);
+        HeapResource.KEYS_ON_A_LEASE.grow(client, 0);
+        assertThat(Json.read(node.v3("/lease/timetolive", listing)).path("keys")).hasSize(100);
+        for (int step = 1; step < 120; step++) {
+            HeapResource.KEYS_ON_A_LEASE.grow(client, step);
+        }
+        assertThat(node.v3("/lease/timetolive", listing)).contains("response too large");
+        assertThat(node.v3("/lease/timetolive", listing.replace("true", "false")))
+                .contains("grantedTTL");
+    }
+
+    /** Each small request adds megabytes, and without a quorum all of them stay in flight. */
+    @Test
+    void writesInFlightCannotAddMoreThanTheirBudget() throws Exception {
+        var node = new TestNode(directory, NETWORK, 1);
+        awaitIndex(node, start(node, node.entry(), "--election-timeout=20000"), 3);
+        var absent = new TestNode(directory, NETWORK, 2);
+        node.v3("/cluster/member/add", "{\"peerURLs\":[\"%s\"]}".formatted(absent.peerUrl()));
+        var client = connect(node);
+        var errors = new ExecutorCompletionService<String>(Thread.ofVirtual()::start);
+        for (int i = 0; i < 8; i++) {
+            var path = "/keys/" + i + "/a".repeat(900);
+            var _ = errors.submit(() -> client.v2("PUT", path, "value=v"));
+        }
+        assertThat(errors.take().get()).contains("too many requests");
+    }
+
+    @Test
+    void aMemberWithTooMuchDataForItsHeapNamesOneThatSuffices() throws Exception {
+        var node = new TestNode(directory, NETWORK, 1);
+        long index;
+        try (var first = startWithHeap("128m", node)) {
+            awaitIndex(node, first, 3);
+            assertThat(fill(HeapResource.V2_VALUES, connect(node))).contains("no memory");
+            assertThat(first.output()).doesNotContain("TURTLED_HEAP=");
+            index = appliedIndex(node);
+            first.stop();
+            first.exitWithin(30);
+        }
+        var advice = Pattern.compile("start it with TURTLED_HEAP=(\\d+m)");
+        String heap;
+        try (var small = startWithHeap("64m", node)) {
+            eventually(() -> advice.matcher(small.output()).find());
+            heap = advice.matcher(small.output()).results().findFirst().orElseThrow().group(1);
+        }
+        awaitIndex(node, startWithHeap(heap, node), index);
+        assertThat(node.put("still", "serving")).isTrue();
+    }
+
+    private ServerProcess startWithHeap(String heap, TestNode node) {
+        var environment = Map.of("TURTLED_HEAP", heap, "TURTLED_JIT", "c1");
+        return running.add(
+                ServerProcess.startTurtled(
+                        directory.resolve(heap + ".log"), environment, node.flags(node.entry())));
+    }
+
+    @Test
+    void v2WatchesAreRefusedBeforeTheyFillTheHeap() throws Exception {
+        var node = new TestNode(directory, NETWORK, 1);
+        awaitIndex(node, start(node, node.entry()), 3);
+        var request = "GET /v2/keys/k?wait=true HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(UTF_8);
+        var status = "HTTP/1.1 200";
+        int watches = 0;
+        for (; status.endsWith("200") && watches < 4_000; watches++) {
+            var socket = running.add(new Socket(node.host(), 2379));
+            socket.getOutputStream().write(request);
+            status = new String(socket.getInputStream().readNBytes(status.length()), UTF_8);
+        }
+        assertThat(watches).isBetween(1_500, 2_500);
+        var client = connect(node);
+        assertThat(client.v2("GET", "/keys/k?wait=true", ""))
+                .contains("no memory for more v2 watches");
+        assertThat(client.v2("PUT", "/keys/k", "value=v")).isEmpty();
+        eventually(() -> client.v2("GET", "/keys/k?wait=true&waitIndex=1", "").isEmpty());
     }
 
     /** Returns the first error. */

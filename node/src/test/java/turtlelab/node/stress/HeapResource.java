@@ -149,7 +149,7 @@ enum HeapResource {
         }
     };
 
-    private static final long LEASE = 7;
+    static final long LEASE = 7;
     private static final int BATCH = 100;
 
     /** A part of the error with which a full member refuses. */

@@ -24,6 +24,8 @@ import turtlelab.node.state.v2.V2WatchResult;
  */
 public final class KeysRoutes {
     private static final String PREFIX = "/v2/keys";
+    private static final String NO_MEMORY =
+            "no memory for more v2 watches: end some, or raise TURTLED_HEAP";
 
     private final Replica replica;
     private final TimeSource time;
@@ -76,11 +78,8 @@ public final class KeysRoutes {
         ctx.status(reply.status()).header("Content-Type", "application/json");
         try {
             var rest = reply.body().write(part -> sendPart(ctx, part));
-            if (ctx.res().isCommitted()) {
-                sendPart(ctx, rest);
-            } else {
-                ctx.result(rest.getBytes(UTF_8));
-            }
+            // Javalin's result() would copy it through a new buffer of 32 KiB.
+            ctx.res().getOutputStream().write(rest.getBytes(UTF_8));
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
@@ -103,6 +102,12 @@ public final class KeysRoutes {
         if (view.next(interest, options.from()) instanceof V2WatchResult.Cleared(var error)) {
             var reply = KeysReply.result(replica, error, false, time.now());
             send(ctx, service.requests().completed(ctx.req().getMethod(), reply));
+        } else if (watchService.isFull()) {
+            send(
+                    ctx,
+                    service.requests()
+                            .completed(
+                                    ctx.req().getMethod(), KeysReply.failed(replica, NO_MEMORY)));
         } else {
             watchService.start(ctx, view, options);
         }

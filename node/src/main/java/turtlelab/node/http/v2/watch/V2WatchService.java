@@ -2,6 +2,7 @@ package turtlelab.node.http.v2.watch;
 
 import io.javalin.http.Context;
 import java.io.IOException;
+import turtlelab.node.base.HeapShares;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.http.v2.wire.V2Replies;
 import turtlelab.node.listener.http.DisconnectDetector;
@@ -10,6 +11,9 @@ import turtlelab.node.state.v2.V2View;
 
 /** A service that turns HTTP requests into v2 watches. */
 public final class V2WatchService implements AutoCloseable {
+    /** Jetty's connection, request and response, as measured. */
+    private static final int WATCH_BYTES = 8 << 10;
+
     private final Replica replica;
     private final TimeSource time;
     private final V2WatchHub hub;
@@ -21,6 +25,11 @@ public final class V2WatchService implements AutoCloseable {
         this.time = time;
         this.hub = new V2WatchHub(() -> replica.state().v2());
         replica.onV2(hub);
+    }
+
+    /** Whether another watch would exceed their budget. */
+    public boolean isFull() {
+        return hub.watchers() >= HeapShares.V2_WATCHES / WATCH_BYTES;
     }
 
     /** The watcher registry, for statistics. */
