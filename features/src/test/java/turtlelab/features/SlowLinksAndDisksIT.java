@@ -8,12 +8,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.Deadline;
 import turtlelab.common.base.InParallel;
 import turtlelab.common.base.Json;
 import turtlelab.common.base.TestTimeouts;
@@ -67,10 +73,46 @@ class SlowLinksAndDisksIT {
 
     @Test
     void aDelayShowsInThePeerRoundTrip() throws Exception {
+        awaitSlowRoundTrips("delay turtle1 150ms");
+    }
+
+    /** A lost packet is resent after 200 ms, and a probe queues behind the entries of a put. */
+    @Tag("extended")
+    @ParameterizedTest
+    @ValueSource(strings = {"loss turtle1 40%", "bandwidth turtle1 4k"})
+    void lossAndLowBandwidthShowInThePeerRoundTrip(String fault) throws Exception {
+        awaitSlowRoundTrips(fault);
+    }
+
+    private static void awaitSlowRoundTrips(String fault) throws Exception {
         var metric = "etcd_network_peer_round_trip_time_seconds";
+        var put = "{\"key\":\"aw==\",\"value\":\"%s\"}".formatted("dnZ2".repeat(1_000));
         double before = countSlow(metric, "0.2048");
-        lab.succeed("fault add delay turtle1 150ms");
-        lab.await(() -> countSlow(metric, "0.2048") >= before + 2);
+        lab.succeed("fault add " + fault);
+        lab.await(
+                () -> {
+                    var _ = post(url(1), "/kv/put", put);
+                    return countSlow(metric, "0.2048") >= before + 2;
+                });
+    }
+
+    @Tag("extended")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "partition turtle1 / turtle2",
+                "isolate turtle1 --one-way in",
+                "isolate turtle1 --one-way out",
+                "flap turtle1 --every 8s",
+                "reset turtle1",
+                "loss turtle1 100%"
+            })
+    void everyBrokenLinkShowsInDisconnects(String fault) throws Exception {
+        var disconnects = "etcd_network_disconnected_peers_total";
+        lab.await(() -> sum("etcd_network_active_peers", "") == 2);
+        double before = sum(disconnects, "");
+        lab.succeed("fault add " + fault);
+        lab.await(() -> sum(disconnects, "") > before);
     }
 
     @Test
@@ -89,35 +131,56 @@ class SlowLinksAndDisksIT {
 
     /** One at a time they would take 400 s, far longer than they live. */
     @Test
-    void aThousandLeasesOnOneStreamSurviveADelayAtEveryMember() throws Exception {
+    void aThousandLeasesOnOneStreamAreRenewedInTimeAtEveryMember() throws Exception {
+        var ids = grant(1, 120);
+        lab.succeed("fault add delay all 200ms");
+        InParallel.forEach(MEMBERS, member -> renew(member, ids, 120));
+    }
+
+    /** Each member has leases of its own, so none is kept alive through another. */
+    @Tag("extended")
+    @Test
+    void aThousandLeasesOnOneStreamOutliveTheirTtlAtEveryMember() throws Exception {
+        lab.succeed("fault add delay all 200ms");
+        var ttl = TestTimeouts.ofSeconds(30);
+        for (var member : MEMBERS) {
+            var ids = grant((MEMBERS.indexOf(member) + 1) * LEASES + 1, ttl.toSeconds());
+            var expiry = Deadline.in(ttl, Clock.SYSTEM);
+            while (!expiry.isOver()) {
+                renew(member, ids, ttl.toSeconds());
+            }
+            renew(member, ids, ttl.toSeconds());
+        }
+    }
+
+    private static List<String> grant(int firstId, long ttl) throws InterruptedException {
         lab.await(() -> post(url(1), "/kv/range", "{\"key\":\"aw==\"}").contains("header"));
-        var lanes = IntStream.range(0, 10).boxed().toList();
+        var ids = IntStream.range(firstId, firstId + LEASES).mapToObj(String::valueOf).toList();
         InParallel.forEach(
-                lanes,
-                lane -> {
-                    for (int id = lane + 1; id <= LEASES; id += lanes.size()) {
+                ids.stream().gather(Gatherers.windowFixed(10)).toList(),
+                some -> {
+                    for (var id : some) {
                         assertThat(
                                         post(
                                                 url(1),
                                                 "/lease/grant",
-                                                "{\"ID\":%d,\"TTL\":120}".formatted(id)))
-                                .contains("\"TTL\":\"120\"");
+                                                "{\"ID\":%s,\"TTL\":%d}".formatted(id, ttl)))
+                                .contains("\"TTL\":\"" + ttl);
                     }
                 });
-        lab.succeed("fault add delay all 200ms");
-        var ids = IntStream.rangeClosed(1, LEASES).mapToObj(String::valueOf).toList();
+        return ids;
+    }
+
+    /** Sends one keepalive for each lease on one stream; all must be alive. */
+    private static void renew(String member, List<String> ids, long ttl) {
         var body = ids.stream().map(id -> "{\"ID\":" + id + "}").collect(Collectors.joining());
-        InParallel.forEach(
-                MEMBERS,
-                member -> {
-                    var results =
-                            post(member, "/lease/keepalive", body)
-                                    .lines()
-                                    .map(line -> Json.read(line).path("result"))
-                                    .toList();
-                    assertThat(results).map(it -> it.path("ID").asText()).isEqualTo(ids);
-                    assertThat(results).allMatch(it -> it.path("TTL").asInt() == 120);
-                });
+        var results =
+                post(member, "/lease/keepalive", body)
+                        .lines()
+                        .map(line -> Json.read(line).path("result"))
+                        .toList();
+        assertThat(results).map(it -> it.path("ID").asText()).isEqualTo(ids);
+        assertThat(results).allMatch(it -> it.path("TTL").asLong() == ttl);
     }
 
     /** The observations of turtle1's histogram above a bucket's bound. */
