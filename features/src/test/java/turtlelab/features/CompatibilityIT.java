@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.zip.ZipInputStream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,13 +54,15 @@ class CompatibilityIT {
         replay(golden.resolve("stored.jsonl"), key -> !PROSE.contains(key));
     }
 
-    @Test
-    void commandsOnARunningLabKeepTheirExitCodesAndJson() throws Exception {
-        replay(GOLDEN.resolve("live.jsonl"), ENUMERATIONS::contains);
+    @ParameterizedTest
+    @ValueSource(strings = {"13f3e079", "77229422"})
+    void commandsOnARunningLabKeepTheirExitCodesAndJson(String commit) throws Exception {
+        replay(GOLDEN.resolveSibling(commit).resolve("live.jsonl"), ENUMERATIONS::contains);
     }
 
-    @Test
-    void everyGherkinStepIsStillDefined() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"13f3e079", "77229422"})
+    void everyGherkinStepIsStillDefined(String commit) throws IOException {
         var steps = new ArrayList<String>();
         for (var type :
                 ReflectionSupport.findAllClassesInPackage(
@@ -81,7 +82,9 @@ class CompatibilityIT {
                         .forEach(steps::add);
             }
         }
-        assertThat(steps).containsAll(Files.readAllLines(GOLDEN.resolve("steps.txt")));
+        assertThat(steps)
+                .containsAll(
+                        Files.readAllLines(GOLDEN.resolveSibling(commit).resolve("steps.txt")));
     }
 
     private void replay(Path transcript, Predicate<String> exact) throws Exception {

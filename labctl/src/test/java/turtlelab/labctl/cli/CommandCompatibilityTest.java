@@ -6,20 +6,25 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every command and option of version 0.1.0 is still accepted. Never edit the golden file. */
+/**
+ * Every command and option of versions 0.1.0 and 0.1.1 is still accepted. Never edit the golden
+ * files.
+ */
 class CommandCompatibilityTest {
-    @Test
-    void everyRecordedCommandAndOptionExists(@TempDir Path folder) throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"13f3e079", "77229422"})
+    void everyRecordedCommandAndOptionExists(String commit, @TempDir Path folder)
+            throws IOException {
         var labctl =
                 new Labctl(Labctl.session(Map.of(), folder)).commandLine(LabctlCommands.neededBy());
         var golden =
                 Files.readAllLines(
-                        Path.of("src/test/resources/compatibility/13f3e079-commands.txt"));
+                        Path.of("src/test/resources/compatibility", commit + "-commands.txt"));
 
         assertThat(golden).hasSizeGreaterThan(40);
         for (var line : golden) {

@@ -1,0 +1,28 @@
+package turtlelab.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The extension's methods of version 0.1.1, with the signatures that compiled tests link to. */
+class ApiCompatibilityTest {
+
+    @Test
+    void everyMethodKeepsItsSignature() {
+        var methods =
+                Stream.of(TurtleCluster.class.getMethods())
+                        .map(it -> it.toGenericString().replaceAll("\\b(\\w+\\.)+(?=\\w)", ""));
+        assertThat(methods)
+                .contains(
+                        "public static TurtleCluster of(int,String...)",
+                        "public List<String> nodes()",
+                        "public List<URI> endpoints()",
+                        "public Map<String, String> environment()",
+                        "public String leader()",
+                        "public void kill(String)",
+                        "public void restart(String)",
+                        "public void inject(String)",
+                        "public void heal()");
+    }
+}
