@@ -15,10 +15,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.base.Json;
 import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.client.RangeQuery;
 import turtlelab.common.fixture.BuiltPrograms;
 import turtlelab.features.fixture.CommandLineLab;
 import turtlelab.junit.TurtleCluster;
-import turtlelab.labctl.client.KeyValueClient;
 import turtlelab.labctl.client.NodeClient;
 
 /** The JUnit extension, on this checkout's labctl. */
@@ -39,15 +39,14 @@ class TurtleClusterIT {
         var leader = CLUSTER.leader();
         var node = client(CLUSTER.endpoints().get(CLUSTER.nodes().indexOf(leader)));
         assertThat(node.status().toOptional().orElseThrow().isLeader()).isTrue();
-        var keys = new KeyValueClient(node);
+        var keys = node;
         assertThat(keys.put("plan", "gold").toOptional()).isPresent();
 
         CLUSTER.kill(leader);
         assertThat(node.health().toOptional()).isEmpty();
         CLUSTER.restart(leader);
 
-        assertThat(keys.get("plan", KeyValueClient.Consistency.LINEARIZABLE).toOptional())
-                .contains(Optional.of("gold"));
+        assertThat(keys.get(RangeQuery.of("plan")).toOptional()).contains(Optional.of("gold"));
     }
 
     @Test

@@ -6,12 +6,12 @@ import java.io.InputStream;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 import turtlelab.common.base.IoErrors;
@@ -20,14 +20,21 @@ import turtlelab.common.http.SimpleHttp;
 import turtlelab.common.tls.TlsErrors;
 
 /**
- * A client for a cluster's v3 JSON gateway. Reads try each client URL in turn; a change fails over
- * only if it cannot have been applied. A learner does not serve clients and is skipped.
+ * The etcd client of labctl and of joining nodes, over the v3 JSON gateway. Reads try each client
+ * URL in turn; a change fails over only if it cannot have been applied. A learner does not serve
+ * clients and is skipped.
  */
 public final class GatewayCluster {
     private final ClientConfig config;
+    private final boolean resendsWrites;
 
     public GatewayCluster(ClientConfig config) {
+        this(config, true);
+    }
+
+    private GatewayCluster(ClientConfig config, boolean resendsWrites) {
         this.config = config;
+        this.resendsWrites = resendsWrites;
     }
 
     /** Creates a client without credentials. */
@@ -43,6 +50,28 @@ public final class GatewayCluster {
         return config.endpoints();
     }
 
+    /** The same client, but every write is applied at most once, not only membership changes. */
+    public GatewayCluster atMostOnce() {
+        return new GatewayCluster(config, false);
+    }
+
+    /** The same client, trying the URL with this index first; it wraps around. */
+    GatewayCluster startingAt(int index) {
+        var urls = new ArrayList<>(clientUrls());
+        Collections.rotate(urls, -index);
+        return new GatewayCluster(
+                new ClientConfig(urls, config.credentials(), config.timeout(), config.route()),
+                resendsWrites);
+    }
+
+    public RemoteKeySpace keys() {
+        return new RemoteKeySpace(this);
+    }
+
+    public RemoteAccounts accounts() {
+        return new RemoteAccounts(this);
+    }
+
     /** Thrown when no URL responded; the cause is the last one's failure. */
     public static final class UnreachableException extends IOException {
         private static final long serialVersionUID = 1;
@@ -55,9 +84,6 @@ public final class GatewayCluster {
     /** The result of a change: the affected member, and all members afterwards. */
     public record Changed(RemoteMember member, List<RemoteMember> members) {}
 
-    /** The status that a member reports. */
-    public record Status(long cluster, long member, long leader, long term, boolean learner) {}
-
     /** The member list from the first URL that responds. */
     public List<RemoteMember> members() throws IOException, GatewayException {
         return members(send("/v3/cluster/member/list", Map.of(), true));
@@ -69,7 +95,7 @@ public final class GatewayCluster {
         body.put("peerURLs", peerUrls);
         body.put("isLearner", learner);
         var response = send("/v3/cluster/member/add", body, false);
-        return new Changed(member(response.path("member")), members(response));
+        return new Changed(RemoteMember.of(response.path("member"), "ID"), members(response));
     }
 
     public List<RemoteMember> remove(long id) throws IOException, GatewayException {
@@ -92,14 +118,29 @@ public final class GatewayCluster {
     }
 
     /** The status of the first member that responds. */
-    public Status status() throws IOException, GatewayException {
-        var response = send("/v3/maintenance/status", Map.of(), true);
-        return new Status(
-                id(response.path("header").path("cluster_id")),
-                id(response.path("header").path("member_id")),
-                id(response.path("leader")),
-                response.path("raftTerm").asLong(),
-                response.path("isLearner").asBoolean());
+    public NodeStatus status() throws IOException, GatewayException {
+        return NodeStatus.of(call("/v3/maintenance/status", Map.of()));
+    }
+
+    /** Makes the leader, which must be the first URL's member, hand over to this voter. */
+    public void transferLeadership(long id) throws IOException, GatewayException {
+        send(
+                "/v3/maintenance/transfer-leadership",
+                Map.of("targetID", Long.toUnsignedString(id)),
+                false);
+    }
+
+    /** Disarms a member's CORRUPT alarm; ID 0 selects an alarm without a member. */
+    public void disarmCorrupt(long id) throws IOException, GatewayException {
+        write(
+                "/v3/maintenance/alarm",
+                Map.of(
+                        "action",
+                        "DEACTIVATE",
+                        "memberID",
+                        Long.toUnsignedString(id),
+                        "alarm",
+                        "CORRUPT"));
     }
 
     /**
@@ -123,13 +164,17 @@ public final class GatewayCluster {
         }
     }
 
-    /** Calls any other gateway path; the request must be safe to repeat. */
-    public JsonNode call(String path, Map<String, ?> body) throws IOException, GatewayException {
+    /** Sends a request that is safe to repeat. */
+    JsonNode call(String path, Map<String, ?> body) throws IOException, GatewayException {
         return send(path, body, true);
     }
 
+    JsonNode write(String path, Map<String, ?> body) throws IOException, GatewayException {
+        return send(path, body, resendsWrites);
+    }
+
     /** Calls a gateway path; a request that is not repeatable is applied at most once. */
-    public JsonNode send(String path, Map<String, ?> body, boolean repeatable)
+    JsonNode send(String path, Map<String, ?> body, boolean repeatable)
             throws IOException, GatewayException {
         var failures = new ArrayList<String>();
         var learner = Optional.<GatewayException>empty();
@@ -173,8 +218,7 @@ public final class GatewayCluster {
     }
 
     /** Opens a streaming call at the first URL. A stream cannot be resent, so it logs in first. */
-    public InputStream stream(String path, Map<String, ?> body)
-            throws IOException, GatewayException {
+    InputStream stream(String path, Map<String, ?> body) throws IOException, GatewayException {
         var url = clientUrls().getFirst();
         var login = config.credentials().login();
         return config.http().stream(
@@ -211,24 +255,6 @@ public final class GatewayCluster {
     }
 
     private static List<RemoteMember> members(JsonNode response) {
-        return StreamSupport.stream(response.path("members").spliterator(), false)
-                .map(GatewayCluster::member)
-                .toList();
-    }
-
-    private static RemoteMember member(JsonNode json) {
-        return new RemoteMember(
-                id(json.path("ID")),
-                json.path("name").asText(),
-                Json.texts(json.path("peerURLs")),
-                Json.texts(json.path("clientURLs")),
-                json.path("isLearner").asBoolean());
-    }
-
-    private static long id(JsonNode number) {
-        return Optional.of(number.asText())
-                .filter(text -> text.matches("\\d{1,20}"))
-                .map(Long::parseUnsignedLong)
-                .orElse(0L);
+        return RemoteMember.listOf(response.path("members"), "ID");
     }
 }

@@ -31,9 +31,9 @@ public final class GatewayException extends Exception {
         return String.valueOf(getMessage()).contains("not supported for learner");
     }
 
-    /** Whether the named member does not exist. */
-    public boolean isMemberNotFound() {
-        return String.valueOf(getMessage()).contains("member not found");
+    /** Whether the requested revision is no longer kept. */
+    public boolean isCompacted() {
+        return String.valueOf(getMessage()).contains("compacted");
     }
 
     /** Whether the request may still take effect. */

@@ -1,11 +1,9 @@
 package turtlelab.common.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.StreamSupport;
 import turtlelab.common.base.Json;
 import turtlelab.common.http.SimpleHttp;
 import turtlelab.common.tls.Tls;
@@ -32,7 +30,7 @@ public record PeerPortClient(String url, Duration timeout, Tls tls) {
         if (reply.status() != 200) {
             throw new IOException("status " + reply.status());
         }
-        return read(Json.read(reply.body()), "id");
+        return RemoteMember.listOf(Json.read(reply.body()), "id");
     }
 
     /** The published client URLs that this member knows of. */
@@ -59,21 +57,5 @@ public record PeerPortClient(String url, Duration timeout, Tls tls) {
         if (reply.status() != 200) {
             throw new IOException("status " + reply.status());
         }
-    }
-
-    /** Reads a member list; the gateway's differs only in the name of the ID field. */
-    public static List<RemoteMember> read(JsonNode members, String idField) {
-        return StreamSupport.stream(members.spliterator(), false)
-                .map(it -> member(it, idField))
-                .toList();
-    }
-
-    private static RemoteMember member(JsonNode json, String idField) {
-        return new RemoteMember(
-                Long.parseUnsignedLong(json.path(idField).asText("0")),
-                json.path("name").asText(),
-                Json.texts(json.path("peerURLs")),
-                Json.texts(json.path("clientURLs")),
-                json.path("isLearner").asBoolean());
     }
 }

@@ -1,66 +1,109 @@
 package turtlelab.common.client;
 
+import static turtlelab.common.client.GatewayJson.encode;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.StreamSupport;
 
-/** A client for a cluster's v3 keys and leases, through the JSON gateway. */
+/** The keys and leases of a {@link GatewayCluster}. */
 public record RemoteKeySpace(GatewayCluster cluster) {
+
     /**
-     * A key with its current value.
+     * A key with its value.
      *
+     * @param base64Value keeps bytes that are not text
      * @param created its create revision
      * @param modified its mod revision
+     * @param lease 0 for none
      */
-    public record Item(String key, String value, long created, long modified) {}
+    public record Item(String key, String base64Value, long created, long modified, long lease) {
+
+        public String value() {
+            return GatewayJson.decode(base64Value);
+        }
+
+        static Item of(JsonNode json) {
+            return new Item(
+                    GatewayJson.decode(json.path("key").asText()),
+                    json.path("value").asText(),
+                    json.path("create_revision").asLong(),
+                    json.path("mod_revision").asLong(),
+                    json.path("lease").asLong());
+        }
+    }
+
+    /**
+     * The result of a read.
+     *
+     * @param revision the store's
+     */
+    public record Items(List<Item> all, long count, long revision) {
+
+        public Optional<Item> first() {
+            return all.stream().findFirst();
+        }
+    }
+
+    public Items read(RangeQuery query) throws IOException, GatewayException {
+        var response = cluster.call("/v3/kv/range", query.json());
+        return new Items(
+                response.path("kvs").valueStream().map(Item::of).toList(),
+                response.path("count").asLong(),
+                revision(response));
+    }
 
     /** All keys with this prefix, ascending; linearizable. */
     public List<Item> under(String prefix) throws IOException, GatewayException {
-        var end = prefix.getBytes(StandardCharsets.UTF_8);
-        end[end.length - 1]++;
-        return range(Map.of("key", encoded(prefix), "range_end", encoded(end)));
+        return read(RangeQuery.ofPrefix(prefix)).all();
     }
 
     /** One key; linearizable. */
     public Optional<Item> get(String key) throws IOException, GatewayException {
-        return range(Map.of("key", encoded(key))).stream().findFirst();
+        return read(RangeQuery.of(key)).first();
     }
 
-    private List<Item> range(Map<String, String> body) throws IOException, GatewayException {
-        var response = cluster.call("/v3/kv/range", body);
-        return StreamSupport.stream(response.path("kvs").spliterator(), false)
-                .map(RemoteKeySpace::item)
-                .toList();
+    /** Writes a key under a lease, 0 for none, and returns the revision. */
+    public long put(String key, String value, long lease) throws IOException, GatewayException {
+        return revision(cluster.write("/v3/kv/put", RemoteTxn.putJson(key, encode(value), lease)));
     }
 
-    /** Writes a key under a lease, 0 for none. */
-    public void put(String key, String value, long lease) throws IOException, GatewayException {
-        cluster.call("/v3/kv/put", putBody(key, value, lease));
+    /** Writes back what was read, and returns the revision. */
+    public long put(Item item) throws IOException, GatewayException {
+        return revision(
+                cluster.write(
+                        "/v3/kv/put",
+                        RemoteTxn.putJson(item.key(), item.base64Value(), item.lease())));
+    }
+
+    public void delete(String key) throws IOException, GatewayException {
+        cluster.write("/v3/kv/deleterange", Map.of("key", encode(key)));
+    }
+
+    /** Deletes all keys with this prefix, which may be empty. */
+    public void deleteUnder(String prefix) throws IOException, GatewayException {
+        cluster.write("/v3/kv/deleterange", GatewayJson.prefixRange(prefix));
+    }
+
+    public RemoteTxn.Result commit(RemoteTxn txn) throws IOException, GatewayException {
+        var response = cluster.write("/v3/kv/txn", txn.json());
+        return new RemoteTxn.Result(
+                response.path("succeeded").asBoolean(),
+                revision(response),
+                response.findValues("kvs").size());
+    }
+
+    /** Throws unless the user may run these operations, none of which is executed. */
+    public void checkPermissions(RemoteTxn txn) throws IOException, GatewayException {
+        cluster.call("/v3/kv/txn", txn.unreachedJson());
     }
 
     /** Creates a key if it is absent; true if this call or an earlier identical one created it. */
     public boolean create(String key, String value, long lease)
             throws IOException, GatewayException {
-        var absent =
-                Map.of(
-                        "key", encoded(key),
-                        "target", "CREATE",
-                        "result", "EQUAL",
-                        "create_revision", "0");
-        var response =
-                cluster.call(
-                        "/v3/kv/txn",
-                        Map.of(
-                                "compare",
-                                List.of(absent),
-                                "success",
-                                List.of(Map.of("request_put", putBody(key, value, lease)))));
-        return response.path("succeeded").asBoolean()
+        return commit(new RemoteTxn().ifAbsent(key).put(key, value, lease)).succeeded()
                 || get(key).filter(it -> it.value().equals(value)).isPresent();
     }
 
@@ -72,42 +115,23 @@ public record RemoteKeySpace(GatewayCluster cluster) {
      */
     public Optional<Long> putIfAt(String key, long modified, String value)
             throws IOException, GatewayException {
-        var put = Map.of("request_put", putBody(key, value, 0));
-        var response = changeIfAt(key, modified, put);
-        return response.path("succeeded").asBoolean()
-                ? Optional.of(response.path("header").path("revision").asLong())
-                : Optional.empty();
+        var result = commit(new RemoteTxn().ifModifiedAt(key, modified).put(key, value, 0));
+        return result.succeeded() ? Optional.of(result.revision()) : Optional.empty();
     }
 
     /** Deletes a key, unless it has changed. */
     public void deleteIfAt(String key, long modified) throws IOException, GatewayException {
-        changeIfAt(key, modified, Map.of("request_delete_range", Map.of("key", encoded(key))));
+        commit(new RemoteTxn().ifModifiedAt(key, modified).delete(key));
     }
 
-    private JsonNode changeIfAt(String key, long modified, Map<String, ?> change)
-            throws IOException, GatewayException {
-        var isAt =
-                Map.of(
-                        "key",
-                        encoded(key),
-                        "target",
-                        "MOD",
-                        "result",
-                        "EQUAL",
-                        "mod_revision",
-                        "" + modified);
-        return cluster.call(
-                "/v3/kv/txn", Map.of("compare", List.of(isAt), "success", List.of(change)));
-    }
-
-    public void delete(String key) throws IOException, GatewayException {
-        cluster.call("/v3/kv/deleterange", Map.of("key", encoded(key)));
+    /** Drops the history before this revision. */
+    public void compact(long revision) throws IOException, GatewayException {
+        cluster.send("/v3/kv/compaction", Map.of("revision", revision), false);
     }
 
     /** Grants a lease and returns its ID. */
     public long grant(long seconds) throws IOException, GatewayException {
-        var response = cluster.call("/v3/lease/grant", Map.of("TTL", "" + seconds));
-        return response.path("ID").asLong();
+        return cluster.write("/v3/lease/grant", Map.of("TTL", "" + seconds)).path("ID").asLong();
     }
 
     /** Renews a lease; false if it has expired. */
@@ -118,30 +142,21 @@ public record RemoteKeySpace(GatewayCluster cluster) {
 
     /** Revokes a lease, which deletes its keys. */
     public void revoke(long lease) throws IOException, GatewayException {
-        cluster.call("/v3/lease/revoke", Map.of("ID", "" + lease));
+        cluster.write("/v3/lease/revoke", Map.of("ID", "" + lease));
     }
 
-    private static Map<String, String> putBody(String key, String value, long lease) {
-        return Map.of("key", encoded(key), "value", encoded(value), "lease", "" + lease);
+    /** A lease's remaining seconds; negative if it has expired. */
+    public long timeToLive(long lease) throws IOException, GatewayException {
+        return cluster.call("/v3/lease/timetolive", Map.of("ID", "" + lease)).path("TTL").asLong();
     }
 
-    private static Item item(JsonNode json) {
-        return new Item(
-                decoded(json.path("key").asText()),
-                decoded(json.path("value").asText()),
-                json.path("create_revision").asLong(),
-                json.path("mod_revision").asLong());
+    /** The IDs of all leases. */
+    public List<Long> leases() throws IOException, GatewayException {
+        var leases = cluster.call("/v3/lease/leases", Map.of()).path("leases");
+        return leases.valueStream().map(it -> it.path("ID").asLong()).toList();
     }
 
-    private static String encoded(String text) {
-        return encoded(text.getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static String encoded(byte[] bytes) {
-        return Base64.getEncoder().encodeToString(bytes);
-    }
-
-    private static String decoded(String text) {
-        return new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8);
+    private static long revision(JsonNode response) {
+        return response.path("header").path("revision").asLong();
     }
 }

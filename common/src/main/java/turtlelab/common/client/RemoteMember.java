@@ -1,6 +1,8 @@
 package turtlelab.common.client;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import turtlelab.common.base.Json;
 
 /**
  * A member as the cluster lists it.
@@ -38,5 +40,19 @@ public record RemoteMember(
     public String entry(String fallbackName) {
         var displayName = name.isEmpty() ? fallbackName : name;
         return String.join(",", peerUrls.stream().map(url -> displayName + "=" + url).toList());
+    }
+
+    /** Reads a member of the gateway or of the peer port, which differ in the name of the ID. */
+    static RemoteMember of(JsonNode json, String idField) {
+        return new RemoteMember(
+                GatewayJson.unsigned(json.path(idField)),
+                json.path("name").asText(),
+                Json.texts(json.path("peerURLs")),
+                Json.texts(json.path("clientURLs")),
+                json.path("isLearner").asBoolean());
+    }
+
+    static List<RemoteMember> listOf(JsonNode array, String idField) {
+        return array.valueStream().map(it -> of(it, idField)).toList();
     }
 }

@@ -9,7 +9,7 @@ import turtlelab.common.client.Login;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.lab.ClusterRequests;
 import turtlelab.features.lab.ScenarioLabHolder;
-import turtlelab.labctl.client.KeyValueClient;
+import turtlelab.labctl.client.NodeClient;
 
 /** The Screenplay ability to use the v3 API. It remembers the login and acknowledged writes. */
 public final class UseTheApi implements Ability {
@@ -34,8 +34,8 @@ public final class UseTheApi implements Ability {
     }
 
     /** A client for this node only. */
-    public KeyValueClient at(NodeSpec turtle) {
-        return new KeyValueClient(requests().at(turtle));
+    public NodeClient at(NodeSpec turtle) {
+        return requests().at(turtle);
     }
 
     public void logIn(Login other) {

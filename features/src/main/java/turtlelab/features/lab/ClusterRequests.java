@@ -1,12 +1,7 @@
 package turtlelab.features.lab;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -17,6 +12,7 @@ import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.client.ClientConfig;
 import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.client.Login;
+import turtlelab.common.client.RangeQuery;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.base.Waits;
 import turtlelab.labctl.cert.CertSubject;
@@ -35,21 +31,6 @@ public record ClusterRequests(LiveLab live, Optional<Login> login) {
 
     private static final Pattern DENIED =
             Pattern.compile("permission denied|authentication (is on|failed)");
-
-    /** Encodes a key or value for the gateway. */
-    public static String base64(String text) {
-        return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
-    }
-
-    /** The encoded end of the range of keys with this prefix. No UTF-8 byte is 0xff. */
-    public static String prefixEnd(String prefix) {
-        if (prefix.isEmpty()) {
-            return base64("\0");
-        }
-        var bytes = prefix.getBytes(UTF_8);
-        bytes[bytes.length - 1]++;
-        return Base64.getEncoder().encodeToString(bytes);
-    }
 
     /** Whether a failure's reason is a missing permission or a failed login. */
     public static boolean isDenial(String reason) {
@@ -88,13 +69,23 @@ public record ClusterRequests(LiveLab live, Optional<Login> login) {
     }
 
     /** Sends an idempotent request that must succeed. */
-    public JsonNode call(String path, Map<String, ?> body) {
-        return expect(retry(TIMEOUT, it -> it.call(path, body, json -> json)));
+    public <T> T call(NodeClient.Request<T> request) {
+        return expect(retry(TIMEOUT, it -> it.call(request)));
+    }
+
+    /** The same for a request without a result. */
+    public void update(NodeClient.Update request) {
+        var _ = expect(retry(TIMEOUT, it -> it.update(request)));
     }
 
     /** Sends a request that must succeed to a healthy node, at most once. */
-    public JsonNode callOnce(String path, Map<String, ?> body) {
-        return expect(at(healthyNode(), TIMEOUT).call(path, body, json -> json));
+    public <T> T callOnce(NodeClient.Request<T> request) {
+        return expect(at(healthyNode(), TIMEOUT).call(request));
+    }
+
+    /** The same for a request without a result. */
+    public void updateOnce(NodeClient.Update request) {
+        var _ = expect(at(healthyNode(), TIMEOUT).update(request));
     }
 
     /** Waits for a node that can serve a linearizable read. */
@@ -108,15 +99,12 @@ public record ClusterRequests(LiveLab live, Optional<Login> login) {
 
     /** The number of keys with this prefix. */
     public long count(String prefix) {
-        var start = base64(prefix.isEmpty() ? "\0" : prefix);
-        var range = Map.of("key", start, "range_end", prefixEnd(prefix), "count_only", true);
-        return call("/v3/kv/range", range).path("count").asLong();
+        return call(it -> it.keys().read(RangeQuery.ofPrefix(prefix).countOnly())).count();
     }
 
     /** The store's current revision. */
     public long revision() {
-        var range = Map.of("key", base64("\0"), "count_only", true); // linearizable
-        return call("/v3/kv/range", range).at("/header/revision").asLong();
+        return call(it -> it.keys().read(RangeQuery.of("\0").countOnly())).revision();
     }
 
     /** The result's value; a failure fails the step with its reason. */

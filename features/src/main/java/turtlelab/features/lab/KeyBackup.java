@@ -1,14 +1,16 @@
 package turtlelab.features.lab;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
+import turtlelab.common.client.RangeQuery;
+import turtlelab.common.client.RemoteKeySpace;
 
 /** The earlier values of the keys that a scenario writes in the user's lab. */
 final class KeyBackup {
     private final ClusterRequests cluster;
     private final long revision;
-    private final Map<String, JsonNode> saved = new LinkedHashMap<>();
+    private final Map<String, Optional<RemoteKeySpace.Item>> saved = new LinkedHashMap<>();
 
     /** Creates a backup of the keys as they were at this revision. */
     KeyBackup(ClusterRequests cluster, long revision) {
@@ -18,40 +20,24 @@ final class KeyBackup {
 
     /** Reads without a quorum, since a scenario may write while there is none. */
     void save(String key) {
-        saved.computeIfAbsent(
-                ClusterRequests.base64(key),
-                it ->
-                        cluster.call(
-                                        "/v3/kv/range",
-                                        Map.of(
-                                                "key",
-                                                it,
-                                                "revision",
-                                                revision,
-                                                "serializable",
-                                                true))
-                                .at("/kvs/0"));
+        var query = RangeQuery.of(key).at(revision).serializable();
+        saved.computeIfAbsent(key, _ -> cluster.call(it -> it.keys().read(query)).first());
     }
 
     /** Puts the values back, and deletes the keys that are new. Safe to repeat. */
     void restore() {
         saved.forEach(
                 (key, before) -> {
-                    var lease = before.path("lease").asText("0");
-                    if (before.isMissingNode() || hasExpired(lease)) {
-                        cluster.call("/v3/kv/deleterange", Map.of("key", key));
+                    if (before.isEmpty() || hasExpired(before.get().lease())) {
+                        cluster.update(it -> it.keys().delete(key));
                     } else {
-                        var value = before.path("value").asText();
-                        cluster.call(
-                                "/v3/kv/put", Map.of("key", key, "value", value, "lease", lease));
+                        cluster.update(it -> it.keys().put(before.get()));
                     }
                 });
         saved.clear();
     }
 
-    private boolean hasExpired(String lease) {
-        return !lease.equals("0")
-                && cluster.call("/v3/lease/timetolive", Map.of("ID", lease)).path("TTL").asLong()
-                        < 0;
+    private boolean hasExpired(long lease) {
+        return lease != 0 && cluster.call(it -> it.keys().timeToLive(lease)) < 0;
     }
 }

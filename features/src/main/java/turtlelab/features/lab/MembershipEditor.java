@@ -1,15 +1,17 @@
 package turtlelab.features.lab;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.client.GatewayCluster;
+import turtlelab.common.client.GatewayException;
+import turtlelab.common.client.MembershipChanger;
+import turtlelab.common.client.RemoteMember;
+import turtlelab.common.client.RetryLoop;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.etcdctl.client.V2MemberInfo;
 import turtlelab.features.base.Waits;
-import turtlelab.labctl.client.NodeClient;
-import turtlelab.labctl.client.NodeResult;
 import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeNumbering;
@@ -41,72 +43,53 @@ public final class MembershipEditor {
     }
 
     /** Adds the node as a voter, without starting it. */
-    public void add(NodeSpec turtle) {
-        var url = live.urls(turtle).peer();
-        change(
-                "member added: " + turtle.name(),
-                it -> it.addMember(url),
-                it -> it.members().map(all -> has(all, url)));
+    public void add(NodeSpec turtle) throws InterruptedException {
+        change("member added: " + turtle.name(), it -> it.add(peerUrls(turtle), false));
     }
 
     /** Adds the node as a learner, without starting it. */
-    public void addLearner(NodeSpec turtle) {
-        var url = live.urls(turtle).peer();
-        change(
-                "learner added: " + turtle.name(),
-                it -> it.addLearner(url),
-                it -> it.learners().map(all -> has(all, url)));
+    public void addLearner(NodeSpec turtle) throws InterruptedException {
+        change("learner added: " + turtle.name(), it -> it.add(peerUrls(turtle), true));
+    }
+
+    private List<String> peerUrls(NodeSpec turtle) {
+        return List.of(live.urls(turtle).peer());
     }
 
     /** Promotes the learner once it has caught up. */
-    public void promote(NodeSpec turtle) {
-        var id = id(turtle);
-        var url = live.urls(turtle).peer();
-        change(
-                "learner promoted: " + turtle.name(),
-                it -> it.promoteMember(id),
-                it -> it.learners().map(all -> !has(all, url)));
+    public void promote(NodeSpec turtle) throws InterruptedException {
+        change("learner promoted: " + turtle.name(), it -> it.promote(id(turtle)));
     }
 
-    public void remove(NodeSpec turtle) {
-        var id = id(turtle);
-        var url = live.urls(turtle).peer();
-        change(
-                "member removed: " + turtle.name(),
-                it -> it.removeMember(id),
-                it -> it.members().map(all -> !has(all, url)));
+    public void remove(NodeSpec turtle) throws InterruptedException {
+        change("member removed: " + turtle.name(), it -> it.remove(id(turtle)));
     }
 
-    private static boolean has(List<V2MemberInfo> members, String peerUrl) {
+    private static boolean has(List<RemoteMember> members, String peerUrl) {
         return members.stream().anyMatch(it -> it.peerUrls().contains(peerUrl));
     }
 
-    private String id(NodeSpec turtle) {
+    private long id(NodeSpec turtle) {
         var url = live.urls(turtle).peer();
         return lab.members().stream()
                 .filter(it -> it.name().equals(turtle.name()) || it.peerUrls().contains(url))
-                .map(V2MemberInfo::id)
+                .map(RemoteMember::id)
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(turtle.name() + " is not a member"));
     }
 
-    /**
-     * A failed request may have been applied, and then a retry fails too, so it checks the result.
-     */
-    private void change(
-            String event,
-            Function<NodeClient, NodeResult<?>> request,
-            Function<NodeClient, NodeResult<Boolean>> isApplied) {
-        Function<NodeClient, NodeResult<Boolean>> attempt =
-                node -> {
-                    var result = request.apply(node).map(_ -> true);
-                    boolean succeeded =
-                            result.toOptional()
-                                    .or(() -> isApplied.apply(node).toOptional())
-                                    .orElse(false);
-                    return succeeded ? new NodeResult.Success<>(true) : result;
-                };
-        var _ = ClusterRequests.expect(lab.operator().retry(ACCEPTED_WITHIN, attempt));
+    private interface Change {
+        void apply(MembershipChanger changer)
+                throws IOException, GatewayException, InterruptedException;
+    }
+
+    private void change(String event, Change change) throws InterruptedException {
+        var retries = RetryLoop.untilDenied(live.time(), ACCEPTED_WITHIN);
+        try {
+            change.apply(new MembershipChanger(new GatewayCluster(live.clientConfig()), retries));
+        } catch (IOException | GatewayException e) {
+            throw new AssertionError("the request failed: " + e.getMessage(), e);
+        }
         lab.timeline().add(event);
     }
 
@@ -118,7 +101,7 @@ public final class MembershipEditor {
         }
         var cluster =
                 lab.members().stream()
-                        .map(member -> entry(member, turtle))
+                        .map(member -> member.entry(turtle.name()))
                         .collect(Collectors.joining(","));
         if (!lab.turtles().contains(turtle)) {
             lab.site().prepareNewNode(turtle);
@@ -126,11 +109,6 @@ public final class MembershipEditor {
         live.createJoining(turtle, cluster);
         live.launch(turtle);
         lab.timeline().add("started: " + turtle.name());
-    }
-
-    private static String entry(V2MemberInfo member, NodeSpec newcomer) {
-        var name = member.isStarted() ? member.name() : newcomer.name();
-        return name + "=" + member.peerUrls().getFirst();
     }
 
     /** Deletes the node's data, and gives it the settings of a new cluster's member. */

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import turtlelab.common.base.InParallel;
 import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.client.RemoteMember;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.etcdctl.client.V2MemberInfo;
 import turtlelab.features.base.Skip;
 import turtlelab.labctl.cli.support.ClientVariables;
 import turtlelab.labctl.client.NodeClient;
@@ -46,7 +46,7 @@ public final class ScenarioLab {
     private Optional<Shape> shape;
     private FaultTimeline timeline = new FaultTimeline();
     private Optional<KeyBackup> backup = Optional.empty();
-    private Set<String> firstMemberIds = Set.of();
+    private Set<Long> firstMemberIds = Set.of();
     private long startRevision;
 
     /**
@@ -155,8 +155,8 @@ public final class ScenarioLab {
         return firstMemberIds.equals(memberIds());
     }
 
-    private Set<String> memberIds() {
-        return members().stream().map(V2MemberInfo::id).collect(Collectors.toSet());
+    private Set<Long> memberIds() {
+        return members().stream().map(RemoteMember::id).collect(Collectors.toSet());
     }
 
     void markAsGrown() {
@@ -210,7 +210,7 @@ public final class ScenarioLab {
     }
 
     /** The member list from the first node that responds. */
-    public List<V2MemberInfo> members() {
+    public List<RemoteMember> members() {
         return ClusterRequests.expect(
                 operator().retry(ClusterRequests.TIMEOUT, NodeClient::members));
     }
@@ -232,8 +232,7 @@ public final class ScenarioLab {
     void reset() throws InterruptedException {
         heal();
         if (site.isDisposable()) {
-            var all = ClusterRequests.base64("\0");
-            operator().call("/v3/kv/deleterange", Map.of("key", all, "range_end", all));
+            operator().update(it -> it.keys().deleteUnder(""));
         }
         backup.ifPresent(KeyBackup::restore);
     }

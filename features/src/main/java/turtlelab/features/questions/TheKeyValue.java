@@ -1,16 +1,15 @@
 package turtlelab.features.questions;
 
-import static turtlelab.labctl.client.KeyValueClient.Consistency.LINEARIZABLE;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.Question;
+import turtlelab.common.client.RangeQuery;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.UseTheApi;
 import turtlelab.features.lab.ClusterRequests;
-import turtlelab.labctl.client.KeyValueClient;
+import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.client.NodeResult;
 
 /** Questions about the value of a key. Answers are text, so that a mismatch shows both values. */
@@ -28,16 +27,13 @@ public final class TheKeyValue {
     private static NodeResult<Optional<String>> readAnywhere(Actor actor, String key) {
         return UseTheApi.as(actor)
                 .requests()
-                .retry(
-                        ClusterRequests.TIMEOUT,
-                        it -> new KeyValueClient(it).get(key, LINEARIZABLE));
+                .retry(ClusterRequests.TIMEOUT, it -> it.get(RangeQuery.of(key)));
     }
 
     /** A read on one node. */
-    public static Question<String> at(
-            NodeSpec turtle, String key, KeyValueClient.Consistency consistency) {
+    public static Question<String> at(NodeSpec turtle, RangeQuery query) {
         return Question.about("the value at " + turtle.name())
-                .answeredBy(actor -> answer(UseTheApi.as(actor).at(turtle).get(key, consistency)));
+                .answeredBy(actor -> answer(UseTheApi.as(actor).at(turtle).get(query)));
     }
 
     private static String answer(NodeResult<Optional<String>> result) {
@@ -69,7 +65,7 @@ public final class TheKeyValue {
                 .map(put -> put.getKey() + " at " + turtle.name());
     }
 
-    private static Optional<String> read(KeyValueClient node, String key) {
-        return ClusterRequests.expect(node.get(key, LINEARIZABLE));
+    private static Optional<String> read(NodeClient node, String key) {
+        return ClusterRequests.expect(node.get(RangeQuery.of(key)));
     }
 }

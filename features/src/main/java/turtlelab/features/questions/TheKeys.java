@@ -2,11 +2,12 @@ package turtlelab.features.questions;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.Question;
+import turtlelab.common.client.RangeQuery;
+import turtlelab.common.client.RemoteTxn;
 import turtlelab.features.abilities.UseTheApi;
 import turtlelab.features.base.Waits;
 import turtlelab.features.lab.ClusterRequests;
@@ -38,24 +39,14 @@ public final class TheKeys {
 
     /** How many of them exist, by one linearizable transaction. */
     private static Optional<Integer> count(Actor actor, List<String> keys) {
-        var reads =
-                keys.stream()
-                        .map(
-                                it ->
-                                        Map.of(
-                                                "request_range",
-                                                Map.of("key", ClusterRequests.base64(it))))
-                        .toList();
+        var reads = new RemoteTxn();
+        keys.forEach(it -> reads.read(RangeQuery.of(it)));
         var found =
                 UseTheApi.as(actor)
                         .requests()
                         .retry(
                                 Duration.ZERO,
-                                it ->
-                                        it.call(
-                                                "/v3/kv/txn",
-                                                Map.of("success", reads),
-                                                json -> json.findValues("kvs").size()))
+                                node -> node.call(it -> it.keys().commit(reads).found()))
                         .toOptional();
         if (found.filter(it -> it > 0 && it < keys.size()).isPresent()) {
             throw new AssertionError("only some of %s exist".formatted(keys));

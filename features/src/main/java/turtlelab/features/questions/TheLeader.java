@@ -4,10 +4,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import net.serenitybdd.screenplay.Question;
+import turtlelab.common.client.NodeStatus;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.RunTheLab;
 import turtlelab.features.lab.ScenarioLab;
-import turtlelab.labctl.client.NodeStatus;
 import turtlelab.labctl.lab.status.NodeReport;
 
 /** Questions about the leader, as the nodes report it. */

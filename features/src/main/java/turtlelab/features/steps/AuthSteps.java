@@ -12,10 +12,11 @@ import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.Performable;
 import net.serenitybdd.screenplay.Question;
 import turtlelab.common.client.Login;
+import turtlelab.common.client.RangeQuery;
 import turtlelab.features.abilities.UseTheApi;
 import turtlelab.features.lab.ClusterRequests;
 import turtlelab.features.tasks.ManageUsers;
-import turtlelab.labctl.client.KeyValueClient;
+import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.client.NodeResult;
 
 /** Steps for authentication and RBAC. */
@@ -60,18 +61,15 @@ public final class AuthSteps {
     @StepDoc(order = 6, value = "The same for a read.")
     @Then("{client} is denied a read of {string}")
     public void isDeniedARead(Actor client, String key) {
-        expectDenial(
-                client, it -> it.get(key, KeyValueClient.Consistency.LINEARIZABLE).map(_ -> true));
+        expectDenial(client, it -> it.get(RangeQuery.of(key)).map(_ -> true));
     }
 
     private static void expectDenial(
-            Actor client, Function<KeyValueClient, NodeResult<Boolean>> request) {
+            Actor client, Function<NodeClient, NodeResult<Boolean>> request) {
         var result =
                 UseTheApi.as(client)
                         .requests()
-                        .retry(
-                                ClusterRequests.TIMEOUT,
-                                it -> request.apply(new KeyValueClient(it)));
+                        .retry(ClusterRequests.TIMEOUT, it -> request.apply(it));
         var outcome =
                 result instanceof NodeResult.Failure<Boolean>(var why)
                         ? (ClusterRequests.isDenial(why) ? "denied" : why)

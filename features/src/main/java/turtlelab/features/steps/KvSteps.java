@@ -3,8 +3,6 @@ package turtlelab.features.steps;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
 import static turtlelab.features.steps.StepParameters.theLab;
-import static turtlelab.labctl.client.KeyValueClient.Consistency.LINEARIZABLE;
-import static turtlelab.labctl.client.KeyValueClient.Consistency.SERIALIZABLE;
 
 import io.cucumber.java.en.And;
 import io.cucumber.java.en.Given;
@@ -14,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.Question;
+import turtlelab.common.client.RangeQuery;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.UseTheApi;
 import turtlelab.features.lab.ClusterRequests;
@@ -107,21 +106,21 @@ public final class KvSteps {
     @StepDoc(order = 12, value = "One linearizable read at one node.")
     @Then("{client} reads {string} = {string} at {turtle}")
     public void readsAt(Actor client, String key, String value, NodeSpec turtle) {
-        Expect.that(client, TheKeyValue.at(turtle, key, LINEARIZABLE), is(value));
+        Expect.that(client, TheKeyValue.at(turtle, RangeQuery.of(key)), is(value));
     }
 
     @StepDoc(order = 13, value = "Repeats the read at one node.")
     @Then("within {limit} {client} reads {string} = {string} at {turtle}")
     public void eventuallyReadsAt(
             Duration limit, Actor client, String key, String value, NodeSpec turtle) {
-        Expect.within(limit, client, TheKeyValue.at(turtle, key, LINEARIZABLE), is(value));
+        Expect.within(limit, client, TheKeyValue.at(turtle, RangeQuery.of(key)), is(value));
     }
 
     @StepDoc(order = 14, value = "A serializable read needs no quorum, and may be stale.")
     @Then("a serializable read by {client} at {turtle} returns {string} = {string}")
     @And("{client} still reads what {turtle} has stored of {string}: {string}")
     public void readsSerializably(Actor client, NodeSpec turtle, String key, String value) {
-        Expect.that(client, TheKeyValue.at(turtle, key, SERIALIZABLE), is(value));
+        Expect.that(client, TheKeyValue.at(turtle, RangeQuery.of(key).serializable()), is(value));
     }
 
     @StepDoc(order = 15, value = "No acknowledged write of the client is lost.")

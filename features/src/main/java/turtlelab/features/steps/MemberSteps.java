@@ -10,11 +10,10 @@ import io.cucumber.java.en.Then;
 import io.cucumber.java.en.When;
 import net.serenitybdd.screenplay.Performable;
 import net.serenitybdd.screenplay.Question;
+import turtlelab.common.client.GatewayCluster;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.features.lab.ClusterRequests;
 import turtlelab.features.tasks.ChangeMembers;
 import turtlelab.features.tasks.InjectFaults;
-import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.fault.model.FaultSpec;
 
 /** Steps for membership changes. */
@@ -80,14 +79,8 @@ public final class MemberSteps {
     @StepDoc(order = 9, value = "Counts the voters that have started at least once.")
     @Then("the cluster has {int} voting members")
     public void hasVoters(int count) {
-        var lab = theLab();
-        var learners =
-                ClusterRequests.expect(
-                        lab.operator().retry(ClusterRequests.TIMEOUT, NodeClient::learners));
-        long voters =
-                lab.members().stream()
-                        .filter(it -> it.isStarted() && !learners.contains(it))
-                        .count();
+        var members = theLab().operator().call(GatewayCluster::members);
+        long voters = members.stream().filter(it -> it.started() && !it.learner()).count();
         Expect.that(
                 theOperator(),
                 Question.about("the number of voters").answeredBy(_ -> voters),

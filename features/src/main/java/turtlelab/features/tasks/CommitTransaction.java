@@ -1,13 +1,12 @@
 package turtlelab.features.tasks;
 
 import java.util.List;
-import java.util.Map;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.Performable;
 import net.serenitybdd.screenplay.Task;
+import turtlelab.common.client.RemoteTxn;
 import turtlelab.features.abilities.RunTheLab;
 import turtlelab.features.abilities.UseTheApi;
-import turtlelab.features.lab.ClusterRequests;
 
 /** A task that commits a transaction once, and remembers whether its comparisons held. */
 public final class CommitTransaction {
@@ -34,15 +33,13 @@ public final class CommitTransaction {
             return !operation.startsWith("if");
         }
 
-        private Map<String, ?> json() {
-            var name = ClusterRequests.base64(key);
-            var content = ClusterRequests.base64(value);
-            return switch (operation) {
-                case "if" -> Map.of("key", name, "target", "VALUE", "value", content);
-                case "if missing" -> Map.of("key", name, "target", "CREATE", "create_revision", 0);
-                case "put" -> Map.of("request_put", Map.of("key", name, "value", content));
-                default -> Map.of("request_delete_range", Map.of("key", name));
-            };
+        private void addTo(RemoteTxn txn) {
+            switch (operation) {
+                case "if" -> txn.ifValue(key, value);
+                case "if missing" -> txn.ifAbsent(key);
+                case "put" -> txn.put(key, value, 0);
+                default -> txn.delete(key);
+            }
         }
     }
 
@@ -54,13 +51,9 @@ public final class CommitTransaction {
         var api = UseTheApi.as(actor);
         var writes = rows.stream().filter(Row::isWrite).toList();
         writes.forEach(it -> RunTheLab.as(actor).lab().beforeWriting(it.key()));
-        var body =
-                Map.of(
-                        "compare",
-                                rows.stream().filter(it -> !it.isWrite()).map(Row::json).toList(),
-                        "success", writes.stream().map(Row::json).toList());
-        boolean succeeded =
-                api.requests().callOnce("/v3/kv/txn", body).path("succeeded").asBoolean();
+        var txn = new RemoteTxn();
+        rows.forEach(it -> it.addTo(txn));
+        boolean succeeded = api.requests().callOnce(it -> it.keys().commit(txn)).succeeded();
         actor.remember(OUTCOME, succeeded ? "succeeded" : "failed");
         for (var write : succeeded ? writes : List.<Row>of()) {
             if (write.operation().equals("put")) {

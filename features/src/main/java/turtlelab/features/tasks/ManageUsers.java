@@ -1,14 +1,13 @@
 package turtlelab.features.tasks;
 
-import java.util.Map;
 import java.util.UUID;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.Performable;
 import net.serenitybdd.screenplay.Task;
 import turtlelab.common.client.Login;
+import turtlelab.common.client.RemoteAccounts;
 import turtlelab.features.abilities.RunTheLab;
 import turtlelab.features.abilities.UseTheApi;
-import turtlelab.features.lab.ClusterRequests;
 import turtlelab.features.lab.ScenarioLab;
 
 /** Tasks that set up RBAC. */
@@ -25,18 +24,16 @@ public final class ManageUsers {
     public static Performable byGranting(String user, String access, String prefix) {
         return LabOperation.task(
                 "{0} grants a permission",
-                lab -> {
-                    var permission =
-                            Map.of(
-                                    "permType",
-                                    access,
-                                    "key",
-                                    ClusterRequests.base64(prefix.isEmpty() ? "\0" : prefix),
-                                    "range_end",
-                                    ClusterRequests.prefixEnd(prefix));
-                    lab.operator()
-                            .call("/v3/auth/role/grant", Map.of("name", user, "perm", permission));
-                });
+                lab ->
+                        lab.operator()
+                                .update(
+                                        it ->
+                                                it.accounts()
+                                                        .grantPermission(
+                                                                user,
+                                                                RemoteAccounts.Access.valueOf(
+                                                                        access),
+                                                                prefix)));
     }
 
     /** Adds root with a random password, which the operator and commands use from then on. */
@@ -47,7 +44,7 @@ public final class ManageUsers {
                     var lab = RunTheLab.as(operator).lab();
                     var password = UUID.randomUUID().toString();
                     addWithOwnRole(lab, ROOT, password);
-                    lab.operator().callOnce("/v3/auth/enable", Map.of());
+                    lab.operator().updateOnce(it -> it.accounts().enableAuthentication());
                     lab.logInAs(ROOT, password);
                     UseTheApi.as(operator).logIn(new Login(ROOT, password));
                     awaitAppliedEverywhere(lab);
@@ -61,8 +58,8 @@ public final class ManageUsers {
 
     private static void addWithOwnRole(ScenarioLab lab, String user, String password) {
         var cluster = lab.operator();
-        cluster.callOnce("/v3/auth/user/add", Map.of("name", user, "password", password));
-        cluster.callOnce("/v3/auth/role/add", Map.of("name", user));
-        cluster.callOnce("/v3/auth/user/grant", Map.of("user", user, "role", user));
+        cluster.updateOnce(it -> it.accounts().addUser(user, password));
+        cluster.updateOnce(it -> it.accounts().addRole(user));
+        cluster.updateOnce(it -> it.accounts().grantRole(user, user));
     }
 }

@@ -1,7 +1,6 @@
 package turtlelab.features.tasks;
 
 import java.time.Duration;
-import java.util.Map;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.Performable;
 import net.serenitybdd.screenplay.Task;
@@ -9,7 +8,6 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.RunTheLab;
 import turtlelab.features.abilities.UseTheApi;
 import turtlelab.features.lab.ClusterRequests;
-import turtlelab.labctl.client.KeyValueClient;
 
 /** Tasks that put a value, and record it once it is acknowledged. */
 public record PutValue(String key, String value) {
@@ -23,10 +21,7 @@ public record PutValue(String key, String value) {
                     var api = UseTheApi.as(actor);
                     var _ =
                             ClusterRequests.expect(
-                                    api.requests()
-                                            .retry(
-                                                    limit,
-                                                    it -> new KeyValueClient(it).put(key, value)));
+                                    api.requests().retry(limit, it -> it.put(key, value)));
                     api.remember(key, value);
                 });
     }
@@ -52,8 +47,7 @@ public record PutValue(String key, String value) {
                 (Actor actor) -> {
                     RunTheLab.as(actor).lab().beforeWriting(key);
                     var api = UseTheApi.as(actor);
-                    api.requests()
-                            .call("/v3/kv/deleterange", Map.of("key", ClusterRequests.base64(key)));
+                    api.requests().update(it -> it.keys().delete(key));
                     api.forget(key);
                 });
     }

@@ -6,10 +6,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import net.serenitybdd.screenplay.Performable;
 import net.serenitybdd.screenplay.Task;
+import turtlelab.common.client.RangeQuery;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.RunTheLab;
 import turtlelab.features.abilities.UseTheApi;
-import turtlelab.labctl.client.KeyValueClient.Consistency;
 import turtlelab.labctl.fault.PauseFault;
 
 /**
@@ -29,7 +29,7 @@ public final class ReadFromPausedNode {
                     Callable<Optional<String>> question =
                             () ->
                                     api.at(turtle)
-                                            .get(key, Consistency.LINEARIZABLE)
+                                            .get(RangeQuery.of(key))
                                             .toOptional()
                                             .flatMap(value -> value);
                     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {

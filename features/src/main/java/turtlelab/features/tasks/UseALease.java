@@ -8,7 +8,6 @@ import net.serenitybdd.screenplay.Task;
 import turtlelab.features.abilities.RunTheLab;
 import turtlelab.features.abilities.UseATerminal;
 import turtlelab.features.abilities.UseTheApi;
-import turtlelab.features.lab.ClusterRequests;
 
 /** Tasks that grant, keep alive and revoke a lease. */
 public final class UseALease {
@@ -22,21 +21,9 @@ public final class UseALease {
                 (Actor actor) -> {
                     values.keySet().forEach(RunTheLab.as(actor).lab()::beforeWriting);
                     var cluster = UseTheApi.as(actor).requests();
-                    long lease =
-                            cluster.call("/v3/lease/grant", Map.of("TTL", ttl.toSeconds()))
-                                    .path("ID")
-                                    .asLong();
+                    long lease = cluster.call(it -> it.keys().grant(ttl.toSeconds()));
                     values.forEach(
-                            (key, value) ->
-                                    cluster.call(
-                                            "/v3/kv/put",
-                                            Map.of(
-                                                    "key",
-                                                    ClusterRequests.base64(key),
-                                                    "value",
-                                                    ClusterRequests.base64(value),
-                                                    "lease",
-                                                    String.valueOf(lease))));
+                            (key, value) -> cluster.update(it -> it.keys().put(key, value, lease)));
                     UseATerminal.as(actor).rememberLease(Long.toHexString(lease));
                 });
     }

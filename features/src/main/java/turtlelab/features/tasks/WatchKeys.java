@@ -1,6 +1,5 @@
 package turtlelab.features.tasks;
 
-import java.util.Map;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.Performable;
 import net.serenitybdd.screenplay.Task;
@@ -44,10 +43,9 @@ public final class WatchKeys {
     public static Performable compactHistory() {
         return LabOperation.task(
                 "{0} compacts the history",
-                lab ->
-                        lab.operator()
-                                .callOnce(
-                                        "/v3/kv/compaction",
-                                        Map.of("revision", lab.operator().revision())));
+                lab -> {
+                    long revision = lab.operator().revision();
+                    lab.operator().updateOnce(it -> it.keys().compact(revision));
+                });
     }
 }

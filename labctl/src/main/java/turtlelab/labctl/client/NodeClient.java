@@ -2,15 +2,11 @@ package turtlelab.labctl.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.StreamSupport;
 import turtlelab.common.base.IoErrors;
 import turtlelab.common.base.Json;
 import turtlelab.common.client.ClientConfig;
@@ -18,10 +14,12 @@ import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.GatewayException;
 import turtlelab.common.client.Login;
+import turtlelab.common.client.NodeStatus;
+import turtlelab.common.client.RangeQuery;
+import turtlelab.common.client.RemoteKeySpace;
 import turtlelab.common.client.RemoteMember;
 import turtlelab.common.http.SimpleHttp;
 import turtlelab.common.tls.TlsErrors;
-import turtlelab.etcdctl.client.V2MemberInfo;
 
 /** A client of one node that returns failures as messages for the user. Thread-safe. */
 public final class NodeClient {
@@ -32,7 +30,7 @@ public final class NodeClient {
 
     /** A client of the configuration's only endpoint. */
     public NodeClient(ClientConfig config) {
-        this.gateway = new GatewayCluster(config);
+        this.gateway = new GatewayCluster(config).atMostOnce();
     }
 
     /** A client without credentials. */
@@ -69,13 +67,9 @@ public final class NodeClient {
         return attempt(() -> getJson("/version").path("etcdcluster").asText());
     }
 
-    /** Makes a streaming call to the gateway. */
-    InputStream stream(String path, Map<String, ?> body) throws IOException {
-        try {
-            return gateway.stream(path, body);
-        } catch (GatewayException e) {
-            throw new IOException(e.getMessage(), e);
-        }
+    /** The underlying client, for callers that tell errors apart. */
+    public GatewayCluster gateway() {
+        return gateway;
     }
 
     /**
@@ -117,12 +111,12 @@ public final class NodeClient {
         return attempt(
                 () -> {
                     try {
-                        return status(anonymous().call("/v3/maintenance/status", Map.of()));
+                        return anonymous().status();
                     } catch (GatewayException e) {
                         if (!e.isDenied()) {
                             throw e;
                         }
-                        return debugStatus(getJson("/debug/vars"));
+                        return NodeStatus.ofDebugVars(getJson("/debug/vars"));
                     }
                 });
     }
@@ -135,63 +129,55 @@ public final class NodeClient {
     }
 
     /** The cluster's members as this node knows them, by ascending ID. */
-    public NodeResult<List<V2MemberInfo>> members() {
-        var result = attempt(() -> gateway.members().stream().map(NodeClient::info).toList());
+    public NodeResult<List<RemoteMember>> members() {
+        var result = attempt(gateway::members);
         if (result.toOptional().isPresent()) {
             return result;
         }
         // Where v2 is on, it also serves learners and callers without credentials.
-        var v2 = attempt(() -> members(getJson("/v2/members")));
+        var v2 =
+                attempt(
+                        () ->
+                                getJson("/v2/members")
+                                        .path("members")
+                                        .valueStream()
+                                        .map(NodeClient::v2Member)
+                                        .toList());
         return v2.toOptional().isPresent() ? v2 : result;
     }
 
-    /** Adds a voting member with this peer URL; the cluster counts it from now on. */
-    public NodeResult<V2MemberInfo> addMember(String peerUrl) {
-        return attempt(() -> info(gateway.add(List.of(peerUrl), false).member()));
+    /** Puts a value, and returns the revision. After a failure it may still be applied. */
+    public NodeResult<Long> put(String key, String value) {
+        return call(it -> it.keys().put(key, value, 0));
     }
 
-    /** Adds a learner, which does not change the quorum. */
-    public NodeResult<V2MemberInfo> addLearner(String peerUrl) {
-        return attempt(() -> info(gateway.add(List.of(peerUrl), true).member()));
+    /** Reads the value of one key; empty if it does not exist. */
+    public NodeResult<Optional<String>> get(RangeQuery query) {
+        return call(it -> it.keys().read(query).first().map(RemoteKeySpace.Item::value));
     }
 
-    /** Promotes a learner to voter; rejected until it has caught up. */
-    public NodeResult<Boolean> promoteMember(String id) {
-        var number = decimal(id);
-        return call("/v3/cluster/member/promote", Map.of("ID", number), _ -> true);
+    /** A request with a result. */
+    public interface Request<T> {
+        T send(GatewayCluster node) throws IOException, GatewayException;
     }
 
-    /** The members that are learners. */
-    public NodeResult<List<V2MemberInfo>> learners() {
-        return attempt(
-                () ->
-                        gateway.members().stream()
-                                .filter(RemoteMember::learner)
-                                .map(NodeClient::info)
-                                .toList());
+    /** A request without a result. */
+    public interface Update {
+        void send(GatewayCluster node) throws IOException, GatewayException;
     }
 
-    /** Removes a member permanently. */
-    public NodeResult<Boolean> removeMember(String id) {
-        return call("/v3/cluster/member/remove", Map.of("ID", decimal(id)), _ -> true);
+    /** Sends any request; a write is applied at most once. */
+    public <T> NodeResult<T> call(Request<T> request) {
+        return attempt(() -> request.send(gateway));
     }
 
-    /** Disarms a member's CORRUPT alarm; ID 0 selects an alarm without a member. */
-    public NodeResult<Boolean> disarmCorrupt(String id) {
-        var number = decimal(id);
+    /** The same for a request without a result. */
+    public NodeResult<Boolean> update(Update request) {
         return call(
-                "/v3/maintenance/alarm",
-                Map.of("action", "DEACTIVATE", "memberID", number, "alarm", "CORRUPT"),
-                _ -> true);
-    }
-
-    /** Calls the v3 JSON gateway. */
-    public <T> NodeResult<T> call(String path, Map<String, ?> body, Function<JsonNode, T> reader) {
-        return attempt(() -> reader.apply(gateway.send(path, body, false)));
-    }
-
-    private static String decimal(String id) {
-        return Long.toUnsignedString(Long.parseUnsignedLong(id, 16));
+                it -> {
+                    request.send(it);
+                    return true;
+                });
     }
 
     private SimpleHttp.Reply get(String path) throws IOException {
@@ -213,17 +199,24 @@ public final class NodeClient {
     private <T> NodeResult<T> attempt(Call<T> call) {
         try {
             return new NodeResult.Success<>(call.run());
-        } catch (GatewayException e) {
-            return new NodeResult.Failure<>(
-                    Login.isTokenError(e.getMessage())
-                            ? "authentication is on: export ETCDCTL_USER=root:PASSWORD"
-                            : "%s answered %d: %s".formatted(url(), e.status(), e.getMessage()));
-        } catch (GatewayCluster.UnreachableException e) {
-            return new NodeResult.Failure<>(
-                    describe(e.getCause() instanceof IOException cause ? cause : e));
-        } catch (IOException e) {
-            return new NodeResult.Failure<>(describe(e));
+        } catch (IOException | GatewayException e) {
+            return new NodeResult.Failure<>(explain(e));
         }
+    }
+
+    /** A failure of one of this client's requests, as a phrase for the user. */
+    public String explain(Exception failure) {
+        return switch (failure) {
+            case GatewayException e when Login.isTokenError(e.getMessage()) ->
+                    "authentication is on: export ETCDCTL_USER=root:PASSWORD";
+            case GatewayException e ->
+                    "%s answered %d: %s".formatted(url(), e.status(), e.getMessage());
+            case GatewayCluster.UnreachableException e
+                    when e.getCause() instanceof IOException cause ->
+                    describe(cause);
+            case IOException e -> describe(e);
+            default -> String.valueOf(failure.getMessage());
+        };
     }
 
     private String describe(IOException failure) {
@@ -237,71 +230,13 @@ public final class NodeClient {
         };
     }
 
-    private static NodeStatus status(JsonNode json) {
-        var header = json.path("header");
-        return new NodeStatus(
-                number(header.path("member_id")),
-                number(json.path("leader")),
-                number(json.path("raftTerm")),
-                number(json.path("raftIndex")),
-                number(json.path("raftAppliedIndex")),
-                number(header.path("revision")),
-                json.path("isLearner").asBoolean(false),
-                json.path("version").asText(),
-                isCorrupt(json),
-                Json.texts(json.path("errors")).stream()
-                        .anyMatch(it -> it.contains("alarm:NOSPACE")),
-                number(header.path("cluster_id")));
-    }
-
-    private static NodeStatus debugStatus(JsonNode vars) {
-        var raft = vars.path("raft.status");
-        var own = vars.path("turtled");
-        var id = raft.path("id").asText("0");
-        var alarms = Json.texts(own.path("alarms"));
-        return new NodeStatus(
-                Long.parseUnsignedLong(id, 16),
-                Long.parseUnsignedLong(raft.path("lead").asText("0"), 16),
-                number(raft.path("term")),
-                number(raft.path("commit")),
-                number(raft.path("applied")),
-                number(own.path("revision")),
-                own.path("learner").asBoolean(),
-                own.path("version").asText(),
-                alarms.contains(id + " CORRUPT"),
-                alarms.stream().anyMatch(it -> it.endsWith(" NOSPACE")),
-                0);
-    }
-
-    /** Whether a CORRUPT alarm names the responding node itself. */
-    private static boolean isCorrupt(JsonNode status) {
-        var alarm =
-                "memberID:%s alarm:CORRUPT"
-                        .formatted(status.path("header").path("member_id").asText());
-        return Json.texts(status.path("errors")).stream().anyMatch(it -> it.startsWith(alarm));
-    }
-
-    /** The gateway writes 64-bit numbers as text and leaves zeros out. */
-    private static long number(JsonNode json) {
-        return json.isMissingNode() ? 0 : Long.parseUnsignedLong(json.asText());
-    }
-
-    private static List<V2MemberInfo> members(JsonNode json) {
-        return StreamSupport.stream(json.path("members").spliterator(), false)
-                .map(NodeClient::member)
-                .toList();
-    }
-
-    private static V2MemberInfo member(JsonNode json) {
-        return new V2MemberInfo(
-                json.path("id").asText(),
+    /** v2 does not tell learners apart. */
+    private static RemoteMember v2Member(JsonNode json) {
+        return new RemoteMember(
+                Long.parseUnsignedLong(json.path("id").asText("0"), 16),
                 json.path("name").asText(),
                 Json.texts(json.path("peerURLs")),
-                Json.texts(json.path("clientURLs")));
-    }
-
-    private static V2MemberInfo info(RemoteMember member) {
-        return new V2MemberInfo(
-                member.hex(), member.name(), member.peerUrls(), member.clientUrls());
+                Json.texts(json.path("clientURLs")),
+                false);
     }
 }

@@ -2,6 +2,7 @@ package turtlelab.labctl.client;
 
 import java.util.Optional;
 import java.util.function.Function;
+import turtlelab.drivers.exec.LabException;
 
 /** The result of a request to a node: a value, or the reason why there is none. */
 public sealed interface NodeResult<T> {
@@ -25,6 +26,15 @@ public sealed interface NodeResult<T> {
         return switch (this) {
             case Success<T>(var value) -> Optional.of(value);
             case Failure<T> _ -> Optional.empty();
+        };
+    }
+
+    /** The value; a failure becomes a {@link LabException}. */
+    default T orThrow() {
+        return switch (this) {
+            case Success<T>(var value) -> value;
+            case Failure<T>(var reason) ->
+                    throw new LabException(LabException.Kind.UNAVAILABLE, reason);
         };
     }
 }

@@ -9,7 +9,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import turtlelab.common.base.Clock;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.labctl.client.KeyValueClient;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.lab.LiveLab;
 
@@ -25,7 +24,7 @@ final class WriteProbe implements AutoCloseable {
 
     private final Clock time;
     private final long begin;
-    private final List<KeyValueClient> nodes;
+    private final List<NodeClient> nodes;
 
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final List<WriteTimeline.Mark> marks = new ArrayList<>();
@@ -36,10 +35,8 @@ final class WriteProbe implements AutoCloseable {
         this.time = lab.time();
         this.begin = time.nanos();
         this.nodes =
-                nodes.stream()
-                        .map(it -> new NodeClient(lab.endpoint(it), WRITE_TIMEOUT))
-                        .map(KeyValueClient::new)
-                        .toList();
+                nodes.stream().map(it -> new NodeClient(lab.endpoint(it), WRITE_TIMEOUT)).toList();
+
         this.written = threads.submit(this::write);
     }
 
@@ -72,7 +69,7 @@ final class WriteProbe implements AutoCloseable {
         return puts.stream().map(WriteProbe::outcome).reduce(false, Boolean::logicalOr);
     }
 
-    private static boolean put(KeyValueClient node) {
+    private static boolean put(NodeClient node) {
         return node.put(KEY, "x").toOptional().isPresent();
     }
 

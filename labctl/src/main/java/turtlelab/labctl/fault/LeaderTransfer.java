@@ -3,14 +3,13 @@ package turtlelab.labctl.fault;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.InParallel;
+import turtlelab.common.client.NodeStatus;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.client.NodeResult;
-import turtlelab.labctl.client.NodeStatus;
 import turtlelab.labctl.lab.LiveLab;
 
 /** A fault that makes the leader hand over to the voter with the next member ID. */
@@ -51,10 +50,9 @@ record LeaderTransfer(LiveLab lab) {
             return "no other voter responds";
         }
         var next = voters.get((voters.indexOf(leader) + 1) % voters.size());
-        var target = Map.of("targetID", Long.toUnsignedString(next.status().memberId()));
         var result =
                 lab.client(leader.node())
-                        .call("/v3/maintenance/transfer-leadership", target, _ -> true);
+                        .update(it -> it.transferLeadership(next.status().memberId()));
         return result instanceof NodeResult.Failure<Boolean>(var why) ? why : "it came back";
     }
 

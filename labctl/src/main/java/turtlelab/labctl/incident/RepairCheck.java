@@ -45,12 +45,11 @@ public record RepairCheck(Optional<String> problem, List<ShopOrder> lost) {
     private static Optional<String> redundancyProblem(
             IncidentContext context, LabStatus status, List<NodeSpec> healthy) {
         var client = context.lab().client(healthy.getFirst());
-        int members = client.members().toOptional().map(List::size).orElse(0);
-        int learners = client.learners().toOptional().map(List::size).orElse(0);
-        if (!status.allMembersHealthy() || healthy.size() < members) {
+        var members = client.members().toOptional().orElse(List.of());
+        if (!status.allMembersHealthy() || healthy.size() < members.size()) {
             return Optional.of("Writes are acknowledged, but not every member is healthy.");
         }
-        return members - learners < MIN_VOTERS
+        return members.stream().filter(it -> !it.learner()).count() < MIN_VOTERS
                 ? Optional.of(
                         "Writes are acknowledged, but it takes three voters to tolerate a failure.")
                 : Optional.empty();

@@ -10,13 +10,12 @@ import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.check.CheckKeyword;
 import turtlelab.classroom.lesson.check.ObservedLab;
 import turtlelab.common.base.InParallel;
+import turtlelab.common.client.NodeStatus;
 import turtlelab.common.client.PeerPortClient;
 import turtlelab.common.client.RemoteMember;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.cert.CertSubject;
-import turtlelab.labctl.client.KeyValueClient;
-import turtlelab.labctl.client.NodeStatus;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.lab.LiveLab;
@@ -150,7 +149,7 @@ record LabObserver(LiveLab lab, Lesson lesson) {
     }
 
     private long writeMillis(NodeSpec leader) {
-        var client = new KeyValueClient(lab.client(leader));
+        var client = lab.client(leader);
         long began = lab.time().nanos();
         return client.put(StoreProbe.LATENCY_KEY, "how long does a write take?")
                 .toOptional()

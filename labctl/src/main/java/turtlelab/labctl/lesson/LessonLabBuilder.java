@@ -13,11 +13,10 @@ import turtlelab.classroom.lesson.check.CheckKeyword;
 import turtlelab.classroom.lesson.check.LessonPlaceholders;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.InParallel;
+import turtlelab.common.client.NodeStatus;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.machine.MachineDriver;
-import turtlelab.labctl.client.KeyValueClient;
-import turtlelab.labctl.client.NodeStatus;
 import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.Lab;
@@ -110,7 +109,7 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
                 throw failed(
                         "the quota is not reached: lower quota-backend-bytes under 'settings'");
             }
-            var _ = new KeyValueClient(node).put(key, "x".repeat(FILL_BYTES));
+            var _ = node.put(key, "x".repeat(FILL_BYTES));
         }
     }
 
@@ -173,7 +172,7 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
     }
 
     private void putKeys(LiveLab lab, Map<String, String> keys) throws InterruptedException {
-        var client = new KeyValueClient(lab.client(lab.lab().nodes().getFirst()));
+        var client = lab.client(lab.lab().nodes().getFirst());
         for (var key : keys.entrySet()) {
             BooleanSupplier put =
                     () -> client.put(key.getKey(), key.getValue()).toOptional().isPresent();

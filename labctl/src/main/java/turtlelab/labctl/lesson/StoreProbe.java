@@ -1,15 +1,10 @@
 package turtlelab.labctl.lesson;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import turtlelab.classroom.lesson.check.ServedRequest;
 import turtlelab.common.client.ClientConfig;
@@ -17,6 +12,9 @@ import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.GatewayException;
 import turtlelab.common.client.Login;
+import turtlelab.common.client.RangeQuery;
+import turtlelab.common.client.RemoteKeySpace;
+import turtlelab.common.client.RemoteTxn;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.lab.LiveLab;
@@ -43,58 +41,44 @@ record StoreProbe(LiveLab lab, NodeSpec node) {
 
     /** Reads a key at this revision; 0 is the latest. */
     Optional<Version> get(String key, long revision) {
-        return range(key, Map.of("revision", revision))
-                .map(it -> it.path("kvs").path(0))
-                .filter(it -> !it.isMissingNode())
+        return read(RangeQuery.of(key).at(revision))
+                .flatMap(RemoteKeySpace.Items::first)
                 .map(StoreProbe::version);
     }
 
-    private static Version version(JsonNode kv) {
-        var value = Base64.getDecoder().decode(kv.path("value").asText());
+    private static Version version(RemoteKeySpace.Item item) {
+        var value = item.value();
         return new Version(
-                new String(value, 0, Math.min(value.length, MAX_VALUE), UTF_8),
-                kv.path("mod_revision").asLong(),
-                kv.has("lease"));
+                value.substring(0, Math.min(value.length(), MAX_VALUE)),
+                item.modified(),
+                item.lease() != 0);
     }
 
     Optional<Long> count(String prefix) {
-        var end = prefix.getBytes(UTF_8);
-        end[end.length - 1]++; // UTF-8 has no byte 0xff
-        return range(
-                        prefix,
-                        Map.of(
-                                "range_end",
-                                Base64.getEncoder().encodeToString(end),
-                                "count_only",
-                                true))
-                .map(it -> it.path("count").asLong());
+        return read(RangeQuery.ofPrefix(prefix).countOnly()).map(RemoteKeySpace.Items::count);
     }
 
-    private Optional<JsonNode> range(String key, Map<String, ?> more) {
-        var body = new HashMap<String, Object>(more);
-        body.putAll(read(key));
-        return call("/v3/kv/range", body);
+    private Optional<RemoteKeySpace.Items> read(RangeQuery query) {
+        return lab.client(node).call(it -> it.keys().read(marked(query))).toOptional();
     }
 
-    private static Map<String, ?> read(String key) {
-        return Map.of("key", encoded(key), "serializable", true, "limit", MARKER);
+    private static RangeQuery marked(RangeQuery query) {
+        return query.serializable().withLimit(MARKER);
     }
 
     /** The ID of the lease with the longest remaining TTL, as etcdctl prints it. */
     Optional<String> longestLease() {
-        return call("/v3/lease/leases", Map.of()).stream()
-                .flatMap(it -> it.path("leases").valueStream())
-                .limit(MAX_LEASES)
-                .flatMap(
-                        it ->
-                                call("/v3/lease/timetolive", Map.of("ID", it.path("ID").asText()))
-                                        .stream())
-                .max(Comparator.comparingLong(it -> it.path("TTL").asLong()))
-                .map(it -> "%016x".formatted(it.path("ID").asLong()));
-    }
-
-    private Optional<JsonNode> call(String path, Map<String, ?> body) {
-        return lab.client(node).call(path, body, it -> it).toOptional();
+        var client = lab.client(node);
+        var remaining = new HashMap<Long, Long>();
+        var leases = client.call(it -> it.keys().leases()).toOptional().orElse(List.of());
+        for (long lease : leases.subList(0, Math.min(leases.size(), MAX_LEASES))) {
+            client.call(it -> it.keys().timeToLive(lease))
+                    .toOptional()
+                    .ifPresent(ttl -> remaining.put(lease, ttl));
+        }
+        return remaining.keySet().stream()
+                .max(Comparator.comparing(remaining::get))
+                .map("%016x"::formatted);
     }
 
     /**
@@ -106,8 +90,8 @@ record StoreProbe(LiveLab lab, NodeSpec node) {
         var words = probe.split(" ", -1);
         var operation =
                 words[1].equals("read")
-                        ? Map.of("request_range", read(words[2]))
-                        : Map.of("request_put", Map.of("key", encoded(words[2]), "lease", MARKER));
+                        ? new RemoteTxn().read(marked(RangeQuery.of(words[2])))
+                        : new RemoteTxn().put(words[2], "", MARKER);
         var credentials =
                 ClientCredentials.of(lab.tls(CertSubject.CLIENT_NO_CN), Login.parse(words[0]));
         var gateway =
@@ -115,16 +99,12 @@ record StoreProbe(LiveLab lab, NodeSpec node) {
                         ClientConfig.of(List.of(lab.endpoint(node)), LOGIN_TIMEOUT)
                                 .with(credentials));
         try {
-            var _ = gateway.send("/v3/kv/txn", Map.of("failure", List.of(operation)), false);
+            gateway.keys().checkPermissions(operation);
             return "allowed";
         } catch (GatewayException e) {
             return e.isDenied() ? "denied" : "failed";
         } catch (IOException _) {
             return "failed";
         }
-    }
-
-    private static String encoded(String text) {
-        return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
     }
 }

@@ -21,7 +21,6 @@ import turtlelab.labctl.bench.workload.BenchConnections;
 import turtlelab.labctl.bench.workload.BenchTargets;
 import turtlelab.labctl.bench.workload.GrpcLoadLoop;
 import turtlelab.labctl.bench.workload.UnaryLoad;
-import turtlelab.labctl.client.KeyValueClient;
 import turtlelab.labctl.client.NodeClient;
 
 /** A benchmark of the event latency of {@code labctl view}, and its cost in cluster throughput. */
@@ -52,7 +51,7 @@ final class ViewCost {
 
     private static void measureLatency(String url, BlockingQueue<Long> keys)
             throws InterruptedException {
-        var node = new KeyValueClient(new NodeClient(url, TIMEOUT));
+        var node = new NodeClient(url, TIMEOUT);
         var late = new long[WRITES];
         for (int i = 0; i < WRITES; i++) {
             Clock.SYSTEM.pause(Duration.ofMillis(150));

@@ -11,7 +11,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import turtlelab.etcdctl.client.V2MemberInfo;
+import turtlelab.common.client.NodeStatus;
+import turtlelab.common.client.RemoteMember;
 
 class NodeClientTest {
 
@@ -83,8 +84,9 @@ class NodeClientTest {
                 """);
         var members = client.members().toOptional().orElseThrow();
         assertThat(members)
-                .containsExactly(new V2MemberInfo("a1", "", List.of("http://p:1"), List.of()));
-        assertThat(members.getFirst().isStarted()).isFalse();
+                .containsExactly(
+                        new RemoteMember(0xa1, "", List.of("http://p:1"), List.of(), false));
+        assertThat(members.getFirst().started()).isFalse();
     }
 
     @Test

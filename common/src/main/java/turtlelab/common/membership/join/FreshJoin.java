@@ -12,8 +12,10 @@ import turtlelab.common.base.IoErrors;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.GatewayException;
 import turtlelab.common.client.LoopbackUrls;
+import turtlelab.common.client.MembershipChanger;
 import turtlelab.common.client.MembershipStatus;
 import turtlelab.common.client.RemoteMember;
+import turtlelab.common.client.RetryLoop;
 import turtlelab.common.discovery.RegistryException;
 import turtlelab.common.membership.join.JoinResult.Kind;
 import turtlelab.common.membership.join.JoinResult.Refused;
@@ -337,12 +339,13 @@ final class FreshJoin {
     }
 
     private interface Change<T> {
-        T apply(RetryLoop changes) throws IOException, GatewayException, InterruptedException;
+        T apply(MembershipChanger changes)
+                throws IOException, GatewayException, InterruptedException;
     }
 
     private <T> T retry(Change<T> change) throws IOException, InterruptedException, AbortException {
         try {
-            return change.apply(new RetryLoop(cluster, clock));
+            return change.apply(new MembershipChanger(cluster, RetryLoop.ofTransientErrors(clock)));
         } catch (GatewayException e) {
             var text = String.valueOf(e.getMessage());
             if (text.contains("exists")) {

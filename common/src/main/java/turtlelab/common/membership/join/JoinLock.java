@@ -8,6 +8,7 @@ import turtlelab.common.base.Clock;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.GatewayException;
 import turtlelab.common.client.RemoteKeySpace;
+import turtlelab.common.client.RetryLoop;
 
 /**
  * A lock that lets one joining node at a time change the membership. It is a key in the cluster,
@@ -40,10 +41,10 @@ final class JoinLock implements AutoCloseable {
             JoinJournal journal)
             throws IOException, GatewayException, InterruptedException {
         var keys = new RemoteKeySpace(cluster);
-        var retries = new RetryLoop(cluster, clock);
+        var retries = RetryLoop.ofTransientErrors(clock);
         var begin = clock.nanos();
         var own = name + " " + UUID.randomUUID();
-        var seen = new RemoteKeySpace.Item(KEY, "", -1, -1);
+        var seen = new RemoteKeySpace.Item(KEY, "", -1, -1, 0);
         var seenSince = begin;
         while (true) {
             var taken = retries.retry(_ -> keys.putIfAt(KEY, 0, own));

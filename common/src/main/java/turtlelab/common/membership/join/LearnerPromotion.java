@@ -9,11 +9,14 @@ import turtlelab.common.base.IoErrors;
 import turtlelab.common.client.ClientConfig;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.GatewayException;
-import turtlelab.common.client.RemoteMember;
+import turtlelab.common.client.MembershipChanger;
+import turtlelab.common.client.RetryLoop;
 
-/** A loop that promotes a learner as soon as the leader considers it caught up. */
+/**
+ * The promotion of a node that has joined as a learner, as soon as the leader considers it caught
+ * up.
+ */
 public final class LearnerPromotion {
-    private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
 
     private final GatewayCluster cluster;
     private final Clock clock;
@@ -36,37 +39,13 @@ public final class LearnerPromotion {
 
     /** Waits until the member is a voter; returns the reason on timeout. */
     public Optional<String> await(long id, Duration timeout) throws InterruptedException {
-        var begin = clock.nanos();
-        while (true) {
-            var why = attempt(id);
-            if (why.isEmpty() || clock.since(begin).compareTo(timeout) >= 0) {
-                return why;
-            }
-            clock.pause(RETRY_INTERVAL);
-        }
-    }
-
-    private Optional<String> attempt(long id) {
         try {
-            var member = cluster.members().stream().filter(it -> it.id() == id).findFirst();
-            if (member.isEmpty()) {
-                return Optional.of("%x is not a member".formatted(id));
-            }
-            if (!member.get().started()) {
-                return Optional.of(member.get().displayName() + " has not started");
-            }
-            return member.filter(RemoteMember::learner).isPresent()
-                    ? promote(id)
-                    : Optional.empty();
+            new MembershipChanger(cluster, RetryLoop.untilDenied(clock, timeout)).promote(id);
+            return Optional.empty();
         } catch (IOException e) {
             return Optional.of(IoErrors.describe(e));
         } catch (GatewayException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
-    }
-
-    private Optional<String> promote(long id) throws IOException, GatewayException {
-        cluster.promote(id);
-        return Optional.empty();
     }
 }

@@ -14,6 +14,7 @@ import turtlelab.common.base.IoErrors;
 import turtlelab.common.base.UrlAuthority;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.GatewayException;
+import turtlelab.common.client.NodeStatus;
 import turtlelab.common.http.ReadTimeoutException;
 import turtlelab.common.membership.join.MemberSource.Listed;
 import turtlelab.common.tls.TlsErrors;
@@ -80,10 +81,10 @@ final class MemberLocator {
             if (status.isEmpty()) {
                 continue;
             }
-            clusters.add(status.get().cluster());
+            clusters.add(status.get().clusterId());
             if (status.get().leader() == 0) {
                 leaderless = true;
-            } else if (!status.get().learner()) { // a learner does not serve the member list
+            } else if (!status.get().isLearner()) { // a learner does not serve the member list
                 active.add(candidates.get(i));
             }
         }
@@ -130,12 +131,13 @@ final class MemberLocator {
                                 + request.limits().clientPort());
     }
 
-    private Optional<GatewayCluster.Status> query(String url, Responses responses) {
+    private Optional<NodeStatus> query(String url, Responses responses) {
         try {
             var status = new GatewayCluster(request.client().at(List.of(url))).status();
             journal.note(
                     "probe %s: member %x of cluster %x, leader %x"
-                            .formatted(url, status.member(), status.cluster(), status.leader()));
+                            .formatted(
+                                    url, status.memberId(), status.clusterId(), status.leader()));
             return Optional.of(status);
         } catch (IOException e) {
             journal.note("probe %s: %s".formatted(url, IoErrors.describe(e)));

@@ -7,7 +7,9 @@ import turtlelab.common.base.Clock;
 import turtlelab.common.base.IoErrors;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.GatewayException;
+import turtlelab.common.client.MembershipChanger;
 import turtlelab.common.client.RemoteMember;
+import turtlelab.common.client.RetryLoop;
 import turtlelab.common.discovery.RegistryException;
 import turtlelab.common.membership.join.JoinResult.Kind;
 import turtlelab.common.membership.join.JoinResult.Refused;
@@ -74,7 +76,9 @@ record Rejoin(
             var others = cluster.members().stream().map(it -> it.equals(member) ? moved : it);
             return joined(others.toList(), moved);
         }
-        var members = new RetryLoop(cluster, clock).retry(_ -> cluster.update(member.id(), urls));
+        var members =
+                new MembershipChanger(cluster, RetryLoop.ofTransientErrors(clock))
+                        .update(member.id(), urls);
         try {
             source.register(member.hex(), request.node().entry());
         } catch (IOException e) {

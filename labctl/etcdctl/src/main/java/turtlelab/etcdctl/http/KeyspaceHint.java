@@ -2,12 +2,16 @@ package turtlelab.etcdctl.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.IOException;
 import java.net.URLEncoder;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import turtlelab.common.client.ClientConfig;
+import turtlelab.common.client.ClientCredentials;
+import turtlelab.common.client.GatewayCluster;
+import turtlelab.common.client.GatewayException;
 import turtlelab.common.tls.Tls;
 
 /** A hint that a missing key exists in the other keyspace, since etcd keeps v2 and v3 apart. */
@@ -34,10 +38,14 @@ public record KeyspaceHint(List<String> endpoints, Tls tls) {
     }
 
     private boolean isInV3(String key) {
-        var encoded = Base64.getEncoder().encodeToString(key.getBytes(UTF_8));
-        var json = "{\"key\":\"" + encoded + "\"}";
-        return send(V2HttpRequest.json(V2HttpRequest.Method.POST, "/v3/kv/range", json)).stream()
-                .anyMatch(it -> !it.at("kvs").items().isEmpty());
+        var urls = endpoints.stream().map(it -> it.replaceFirst("/$", "")).toList();
+        var config =
+                ClientConfig.of(urls, TIMEOUT).with(ClientCredentials.of(tls, Optional.empty()));
+        try {
+            return new GatewayCluster(config).keys().get(key).isPresent();
+        } catch (IOException | GatewayException _) {
+            return false;
+        }
     }
 
     private static String hint(String what, String key, int api, String name) {

@@ -6,8 +6,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import turtlelab.common.client.AllKeysWatch;
+import turtlelab.common.client.GatewayException;
 import turtlelab.common.text.AtomicFile;
-import turtlelab.labctl.client.AllKeysWatch;
 
 /**
  * The shop's cache of the price. Like many real clients it reads once and then watches from the
@@ -79,7 +80,7 @@ public final class PriceCache {
 
     private void follow(ShopStore store) {
         var state = state().orElseThrow();
-        try (var changes = new AllKeysWatch(store.node(), state.revision() + 1)) {
+        try (var changes = new AllKeysWatch(store.node().gateway(), state.revision() + 1)) {
             while (!Thread.currentThread().isInterrupted()) {
                 for (var change : changes.next()) {
                     var price =
@@ -94,7 +95,7 @@ public final class PriceCache {
             if (e.compacted() > 0) {
                 var _ = fill(store, state.restarted());
             }
-        } catch (IOException | InterruptedException _) {
+        } catch (IOException | GatewayException _) {
             return; // the next round watches again
         }
     }

@@ -3,7 +3,7 @@ package turtlelab.labctl.incident.scenario;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import turtlelab.labctl.client.NodeStatus;
+import turtlelab.common.client.NodeStatus;
 
 /** The {@code no-space} scenario: old revisions of one key fill the quota. */
 final class NoSpaceScenario implements IncidentScenario {

@@ -31,7 +31,9 @@ final class QuorumLossScenario implements IncidentScenario {
         scenarioSetup.await(
                 "a new member",
                 () ->
-                        leader.addMember(lab.urls(newcomer).peer()).toOptional().isPresent()
+                        leader.call(it -> it.add(List.of(lab.urls(newcomer).peer()), false))
+                                        .toOptional()
+                                        .isPresent()
                                 || leader.members().toOptional().map(List::size).orElse(0) > 3);
         var all = BootstrapConfig.newCluster(lab.lab().withNodes(4), lab.driver());
         lab.createJoining(newcomer, all.cluster());

@@ -1,15 +1,12 @@
 package turtlelab.labctl.lab.action;
 
-import static turtlelab.labctl.lab.action.MembershipChanger.expect;
-
 import java.time.Duration;
 import java.util.List;
+import turtlelab.common.client.RemoteMember;
 import turtlelab.common.quorum.QuorumGuard;
 import turtlelab.common.quorum.QuorumVerdict;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.etcdctl.client.V2MemberInfo;
-import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeNumbering;
 import turtlelab.labctl.lab.preflight.LabPreflight;
@@ -81,11 +78,10 @@ public final class AddNodeAction {
                                                 LabException.Kind.REFUSED,
                                                 "the cluster has no leader, so no member can be"
                                                         + " added: see `labctl status`"));
-        var client = lab.client(leader);
-        var changer = new MembershipChanger(lab, client, options.learner());
+        var changer = new MemberEditor(lab, lab.client(leader));
         check(status, LabMembership.require(lab, leader));
         var cluster = changer.initialCluster(node);
-        var member = changer.add(node);
+        var member = changer.add(node, options.learner());
         progress.stage(name, options.learner() ? "learner added" : "member added");
         lab.time().pause(options.startDelay());
         try {
@@ -96,7 +92,7 @@ public final class AddNodeAction {
                 progress.stage(name, "promoted to voter");
             }
         } catch (LabException e) {
-            throw options.learner() ? rollBack(client, member, node, e) : e;
+            throw options.learner() ? rollBack(changer, member, node, e) : e;
         }
         return node;
     }
@@ -107,10 +103,10 @@ public final class AddNodeAction {
      * @return the failure, pointing to the saved log
      */
     private LabException rollBack(
-            NodeClient client, V2MemberInfo member, NodeSpec node, LabException cause)
+            MemberEditor changer, RemoteMember member, NodeSpec node, LabException cause)
             throws InterruptedException {
         try {
-            expect(client.removeMember(member.id()));
+            changer.remove(member);
             new StopAction(lab, progress, STOP_TIMEOUT).runOrKill(List.of(node));
             var gone = lab.driver().location(node).log().toString();
             var kept = lab.folder().saveLog(node.name(), lab.lastLogLines(node, KEPT_LINES));

@@ -24,7 +24,7 @@ public final class ReplaceAction {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
     /** The member ID of an alarm that names no member. */
-    private static final String NO_MEMBER = "0";
+    private static final long NO_MEMBER = 0;
 
     private final LiveLab lab;
     private final ProgressReporter progress;
@@ -51,11 +51,11 @@ public final class ReplaceAction {
         requireFullSpeed(node);
         var status = LabStatus.settled(lab);
         new LabPreflight(lab).checkIdle(List.of(node)); // before the member is removed
-        var changer = new MembershipChanger(lab, lab.client(contactNode(status, node)), true);
+        var changer = new MemberEditor(lab, lab.client(contactNode(status, node)));
         remove(changer, status, node);
         try {
             stop(node);
-            var learner = changer.add(node);
+            var learner = changer.add(node, true);
             progress.stage(node.name(), "learner added");
             rejoin(node, changer.initialCluster(node));
             changer.promote(learner, timeout);
@@ -86,10 +86,7 @@ public final class ReplaceAction {
     public void removeMembers(List<NodeSpec> nodes) throws InterruptedException {
         for (var node : nodes) {
             var status = LabStatus.settled(lab);
-            remove(
-                    new MembershipChanger(lab, lab.client(contactNode(status, node)), true),
-                    status,
-                    node);
+            remove(new MemberEditor(lab, lab.client(contactNode(status, node))), status, node);
         }
     }
 
@@ -119,11 +116,11 @@ public final class ReplaceAction {
     }
 
     /** Removes the member and disarms its corruption alarm. */
-    private void remove(MembershipChanger changer, LabStatus status, NodeSpec node)
+    private void remove(MemberEditor changer, LabStatus status, NodeSpec node)
             throws InterruptedException {
         var client = changer.client();
         var membership = LabMembership.require(lab, contactNode(status, node));
-        var own = changer.member(lab.urls(node).peer());
+        var own = changer.member(node);
         if (own.isPresent()) {
             var member = own.get();
             if (membership.isVoter(node)) {
@@ -131,9 +128,9 @@ public final class ReplaceAction {
             }
             changer.remove(member);
             progress.stage(node.name(), "member removed");
-            client.disarmCorrupt(member.id());
+            client.update(it -> it.disarmCorrupt(member.id()));
         }
-        client.disarmCorrupt(NO_MEMBER);
+        client.update(it -> it.disarmCorrupt(NO_MEMBER));
     }
 
     private void check(LabStatus status, NodeSpec node, LabMembership membership) {

@@ -3,16 +3,15 @@ package turtlelab.labctl.lab.status;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.PeerPortClient;
 import turtlelab.common.client.RemoteMember;
 import turtlelab.common.quorum.Voters;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cert.CertSubject;
-import turtlelab.labctl.client.NodeResult;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
@@ -39,16 +38,8 @@ public record LabMembership(LiveLab lab, NodeSpec source, List<RemoteMember> mem
 
     /** From the client API of a voter; throws {@link LabException} when that fails. */
     public static LabMembership require(LiveLab lab, NodeSpec source) {
-        return switch (lab.client(source)
-                .call(
-                        "/v3/cluster/member/list",
-                        Map.of(),
-                        it -> PeerPortClient.read(it.path("members"), "ID"))) {
-            case NodeResult.Success<List<RemoteMember>>(var members) ->
-                    new LabMembership(lab, source, members);
-            case NodeResult.Failure<List<RemoteMember>>(var why) ->
-                    throw new LabException(LabException.Kind.UNAVAILABLE, why);
-        };
+        return new LabMembership(
+                lab, source, lab.client(source).call(GatewayCluster::members).orThrow());
     }
 
     private static PeerPortClient port(LiveLab lab, NodeSpec node) {

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.InParallel;
+import turtlelab.common.client.NodeStatus;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.labctl.client.NodeStatus;
 import turtlelab.labctl.lab.LiveLab;
 
 /** The result of probing several nodes concurrently. */

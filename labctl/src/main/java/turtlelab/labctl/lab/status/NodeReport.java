@@ -1,11 +1,11 @@
 package turtlelab.labctl.lab.status;
 
 import java.util.Optional;
+import turtlelab.common.client.NodeStatus;
 import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.client.NodeResult;
-import turtlelab.labctl.client.NodeStatus;
 import turtlelab.labctl.lab.LiveLab;
 
 /**

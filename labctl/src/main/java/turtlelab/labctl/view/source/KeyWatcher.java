@@ -8,7 +8,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.common.base.Clock;
-import turtlelab.labctl.client.AllKeysWatch;
+import turtlelab.common.client.AllKeysWatch;
+import turtlelab.common.client.GatewayException;
 import turtlelab.labctl.client.NodeClient;
 
 /**
@@ -63,7 +64,7 @@ final class KeyWatcher implements AutoCloseable {
         if (tooFast) { // a watch would get thousands before it could be closed
             return BACKOFF;
         }
-        try (var changes = new AllKeysWatch(node, lastRevision + 1)) {
+        try (var changes = new AllKeysWatch(node.gateway(), lastRevision + 1)) {
             long allowance = MAX_PER_SECOND;
             for (long since = time.nanos(); allowance > 0; ) {
                 var next = changes.next();
@@ -76,7 +77,7 @@ final class KeyWatcher implements AutoCloseable {
             return BACKOFF;
         } catch (AllKeysWatch.CanceledException e) {
             return e.compacted() > lastRevision + 1 ? onCompacted(e.compacted()) : BACKOFF;
-        } catch (IOException _) { // the view already shows the node's state
+        } catch (IOException | GatewayException _) { // the view already shows the node's state
             return SECOND;
         }
     }

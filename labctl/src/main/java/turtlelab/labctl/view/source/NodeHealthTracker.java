@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.LabEvent.Health;
 import turtlelab.common.base.Clock;
+import turtlelab.common.client.NodeStatus;
 import turtlelab.drivers.api.NodeProcess;
-import turtlelab.labctl.client.NodeStatus;
 
 /**
  * A tracker that combines a node's process state, status response and Raft inspector. The inspector

@@ -76,15 +76,15 @@ class EtcdLabIT {
         var faults = new FaultInjector(lab, ProgressReporter.silent());
         faults.add(FaultSpec.parse("wipe turtle3"), true);
         var leader = LabStatus.settled(lab, TIMEOUT).leader().orElseThrow().node();
-        var changer = new MembershipChanger(lab, lab.client(leader), false);
-        changer.remove(changer.member(lab.urls(node).peer()).orElseThrow());
-        var added = changer.add(node);
+        var changer = new MemberEditor(lab, lab.client(leader));
+        changer.remove(changer.member(node).orElseThrow());
+        var added = changer.add(node, false);
 
         new StartAction(lab, ProgressReporter.silent(), TIMEOUT).run(List.of(node));
 
         assertThat(LabStatus.settled(lab, TIMEOUT).allHealthy()).isTrue();
         assertThat(faults.active()).isEmpty();
         faults.healOwn();
-        assertThat(changer.member(lab.urls(node).peer()).orElseThrow().id()).isEqualTo(added.id());
+        assertThat(changer.member(node).orElseThrow().id()).isEqualTo(added.id());
     }
 }

@@ -23,7 +23,6 @@ import turtlelab.common.base.Deadline;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.ThoroughMode;
-import turtlelab.labctl.client.KeyValueClient;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.fault.KillFault;
 import turtlelab.labctl.fixture.TestLabs;
@@ -134,7 +133,7 @@ class LabMonitorIT {
 
     private static void put(LiveLab lab, String key, String value) {
         var node = new NodeClient(lab.endpoints(), LIMIT);
-        assertThat(new KeyValueClient(node).put(key, value).toOptional()).isPresent();
+        assertThat(node.put(key, value).toOptional()).isPresent();
     }
 
     private void await(BooleanSupplier condition) throws InterruptedException {

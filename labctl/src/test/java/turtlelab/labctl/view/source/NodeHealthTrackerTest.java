@@ -11,8 +11,8 @@ import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.LabEvent.Health;
 import turtlelab.classroom.event.LabEvent.RaftRole;
 import turtlelab.common.base.RecordingClock;
+import turtlelab.common.client.NodeStatus;
 import turtlelab.drivers.api.NodeProcess;
-import turtlelab.labctl.client.NodeStatus;
 
 class NodeHealthTrackerTest {
     private static final Optional<NodeProcess> RUNS = Optional.of(new NodeProcess(7, false, 0));

@@ -146,8 +146,7 @@ class AutomaticClusterIT {
             fixture.host(1, "--ideal-cluster-size=1");
             var clusterProbe = fixture.probe();
             eventually("h1 offers", () -> clusterProbe.offers("h1"));
-            var leases = clusterProbe.keys().cluster().call("/v3/lease/leases", Map.of());
-            clusterProbe.keys().revoke(leases.at("/leases/0/ID").asLong());
+            clusterProbe.keys().revoke(clusterProbe.keys().leases().getFirst());
             eventually("h1 offers again", () -> clusterProbe.offers("h1"));
         }
     }

@@ -1,11 +1,15 @@
 package turtlelab.etcdctl.v2.client;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.StdStreams;
+import turtlelab.common.client.ClientConfig;
+import turtlelab.common.client.ClientCredentials;
+import turtlelab.common.client.GatewayCluster;
 import turtlelab.etcdctl.context.CtlContext;
 import turtlelab.etcdctl.context.MemberAddGuard;
 import turtlelab.etcdctl.context.PasswordPrompt;
@@ -127,6 +131,12 @@ public final class V2Invocation {
         if (settings.isDebug()) {
             streams().err().println("Cluster-Endpoints: " + String.join(", ", opened.endpoints()));
         }
+    }
+
+    /** Returns a v3 client for these endpoints, with the same certificates. */
+    public GatewayCluster gateway(List<String> endpoints, Duration timeout) {
+        var credentials = ClientCredentials.of(new V2Settings(flags).tls(), Optional.empty());
+        return new GatewayCluster(ClientConfig.of(endpoints, timeout).with(credentials));
     }
 
     /** Returns a hint for a missing key, unless the API was chosen explicitly. */

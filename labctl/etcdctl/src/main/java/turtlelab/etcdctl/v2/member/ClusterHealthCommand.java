@@ -1,5 +1,6 @@
 package turtlelab.etcdctl.v2.member;
 
+import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,6 +11,9 @@ import java.util.stream.Collectors;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.InParallel;
 import turtlelab.common.base.ShutdownHook;
+import turtlelab.common.client.GatewayCluster;
+import turtlelab.common.client.GatewayException;
+import turtlelab.common.client.RemoteMember;
 import turtlelab.common.quorum.Voters;
 import turtlelab.etcdctl.client.V2MemberInfo;
 import turtlelab.etcdctl.flag.CtlException;
@@ -29,8 +33,10 @@ public final class ClusterHealthCommand {
 
     private static final int NO_LIST = 4;
     private static final Duration PAUSE = Duration.ofSeconds(10);
+    private static final Duration LIST_TIMEOUT = Duration.ofSeconds(2);
 
     private final V2ClusterClient cluster;
+    private final GatewayCluster gateway;
     private final PrintStream out;
     private final Clock time;
     private final UnaryOperator<String> route;
@@ -39,6 +45,7 @@ public final class ClusterHealthCommand {
 
     public ClusterHealthCommand(V2Invocation v2Invocation) {
         this.cluster = v2Invocation.endpointsOnly();
+        this.gateway = v2Invocation.gateway(cluster.endpoints(), LIST_TIMEOUT);
         this.out = v2Invocation.streams().out();
         this.time = v2Invocation.time();
         this.route = v2Invocation.route();
@@ -104,14 +111,11 @@ public final class ClusterHealthCommand {
     /** Returns the learners' IDs, if available. */
     private Set<String> learners() {
         try {
-            var path = "/v3/cluster/member/list";
-            var reply = cluster.send(V2HttpRequest.json(V2HttpRequest.Method.POST, path, "{}"));
-            return LightJson.parse(reply.body()).stream()
-                    .flatMap(it -> it.at("members").items().stream())
-                    .filter(it -> it.at("isLearner").isTrue())
-                    .map(it -> Long.toHexString(Long.parseUnsignedLong(it.at("ID").text())))
+            return gateway.members().stream()
+                    .filter(RemoteMember::learner)
+                    .map(RemoteMember::hex)
                     .collect(Collectors.toSet());
-        } catch (V2UnavailableException _) { // then we take every member for a voter
+        } catch (IOException | GatewayException _) { // then we take every member for a voter
             return Set.of();
         }
     }

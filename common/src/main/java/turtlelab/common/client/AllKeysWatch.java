@@ -1,4 +1,4 @@
-package turtlelab.labctl.client;
+package turtlelab.common.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -15,7 +15,6 @@ import turtlelab.common.base.Json;
 
 /** A watch on all keys of one node, through the v3 JSON gateway. */
 public final class AllKeysWatch implements AutoCloseable {
-    private static final String ALL = "AA==";
 
     private final BufferedReader lines;
 
@@ -38,10 +37,12 @@ public final class AllKeysWatch implements AutoCloseable {
         }
     }
 
-    /** Begins with this revision. */
-    public AllKeysWatch(NodeClient node, long from) throws IOException, InterruptedException {
-        var watch = Map.of("key", ALL, "range_end", ALL, "start_revision", from, "fragment", true);
-        var body = node.stream("/v3/watch", Map.of("create_request", watch));
+    /** Begins with this revision, at the client's first URL. */
+    public AllKeysWatch(GatewayCluster cluster, long from) throws IOException, GatewayException {
+        var watch = new HashMap<String, Object>(GatewayJson.prefixRange(""));
+        watch.put("start_revision", from);
+        watch.put("fragment", true);
+        var body = cluster.stream("/v3/watch", Map.of("create_request", watch));
         lines = new BufferedReader(new InputStreamReader(body, UTF_8));
     }
 
@@ -55,18 +56,13 @@ public final class AllKeysWatch implements AutoCloseable {
     }
 
     private static Change change(JsonNode event) {
-        var kv = event.path("kv");
+        var item = RemoteKeySpace.Item.of(event.path("kv"));
+        boolean isDeleted = event.path("type").asText().equals("DELETE");
         return new Change(
-                kv.path("mod_revision").asLong(),
-                text(kv.path("key")),
-                event.path("type").asText().equals("DELETE")
-                        ? Optional.empty()
-                        : Optional.of(text(kv.path("value"))),
-                kv.has("lease"));
-    }
-
-    private static String text(JsonNode base64) {
-        return new String(Base64.getDecoder().decode(base64.asText()), UTF_8);
+                item.modified(),
+                item.key(),
+                isDeleted ? Optional.empty() : Optional.of(item.value()),
+                item.lease() != 0);
     }
 
     @Override
