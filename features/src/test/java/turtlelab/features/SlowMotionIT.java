@@ -52,7 +52,7 @@ import turtlelab.labctl.lab.RelayMode;
 import turtlelab.labctl.lab.action.DownAction;
 import turtlelab.labctl.lab.action.StartAction;
 import turtlelab.labctl.lab.action.UpAction;
-import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.setting.LabSettings;
@@ -135,7 +135,7 @@ class SlowMotionIT {
         await(() -> entry(append.link().to(), "greeting").isPresent());
         var accepted = stepUntilHeld("append-accepted", index);
         assertThat(write).isNotDone();
-        assertThat(LabStatus.probe(lab).allHealthy()).isTrue();
+        assertThat(new ClusterProbe(lab).probe().allHealthy()).isTrue();
 
         time.deliverHeld(Optional.of(accepted.number()));
         assertThat(write.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS).statusCode()).isEqualTo(201);
@@ -179,7 +179,9 @@ class SlowMotionIT {
         var faultInjector = new FaultInjector(lab, ProgressReporter.silent());
         faultInjector.add(FaultSpec.parse("kill " + old.name()), true);
         var kinds = new ArrayList<String>();
-        for (int step = 0; step < MAX_STEPS && LabStatus.probe(lab).leader().isEmpty(); step++) {
+        for (int step = 0;
+                step < MAX_STEPS && new ClusterProbe(lab).probe().leader().isEmpty();
+                step++) {
             var held = time.held();
             held.stream().limit(1).forEach(it -> kinds.add(it.kind()));
             var _ = held.isEmpty() ? time.next() : time.deliverHeld(Optional.empty());
@@ -318,11 +320,12 @@ class SlowMotionIT {
     }
 
     private NodeSpec leader() throws InterruptedException {
-        return LabStatus.settled(lab, TIMEOUT).leader().orElseThrow().node();
+        return new ClusterProbe(lab).settle(TIMEOUT).leader().orElseThrow().node();
     }
 
     private long term() throws InterruptedException {
-        return LabStatus.settled(lab, TIMEOUT)
+        return new ClusterProbe(lab)
+                .settle(TIMEOUT)
                 .leader()
                 .flatMap(NodeReport::status)
                 .orElseThrow()

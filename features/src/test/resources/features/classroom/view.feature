@@ -64,7 +64,7 @@ Feature: The live view of a cluster
       And she presses "Accept"
       Then it starts
       And the incident panel says "100 points"
-      And the page says "2 cluster IDs"
+      And the page says "2 separate clusters"
       And the page does not say "is removed"
       When she presses "Hint" and confirms
       Then the incident panel says "95 points"

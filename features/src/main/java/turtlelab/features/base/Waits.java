@@ -1,7 +1,9 @@
 package turtlelab.features.base;
 
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
@@ -38,5 +40,17 @@ public final class Waits {
     private static CancellationException cancelled() {
         Thread.currentThread().interrupt();
         return new CancellationException("interrupted");
+    }
+
+    /** A result that takes waiting for. */
+    public interface Result<T> {
+        T get() throws InterruptedException;
+    }
+
+    /** The same for an action with a result. */
+    public static <T> T get(Result<T> action) {
+        var result = new AtomicReference<T>();
+        run(() -> result.set(action.get()));
+        return Objects.requireNonNull(result.get());
     }
 }

@@ -3,7 +3,7 @@ package turtlelab.features.lab;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.features.base.Skip;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.ClusterProbe;
 
 /** The user's running lab, which is neither started nor removed. */
 public record RunningSite(LiveLab live) implements LabSite {
@@ -22,7 +22,9 @@ public record RunningSite(LiveLab live) implements LabSite {
     /** Healing would otherwise start nodes that the user has stopped. */
     @Override
     public void start() throws InterruptedException {
-        for (var report : LabStatus.settled(live).reports()) {
+        var status = new ClusterProbe(live).settle();
+        status.requireOneCluster();
+        for (var report : status.reports()) {
             if (!report.isHealthy()) {
                 throw new LabException(
                         LabException.Kind.UNHEALTHY,

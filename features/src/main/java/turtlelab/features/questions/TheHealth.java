@@ -1,11 +1,14 @@
 package turtlelab.features.questions;
 
+import java.util.ArrayList;
 import java.util.List;
+import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.Question;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.RunTheLab;
+import turtlelab.features.base.Waits;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.NodeHealth;
-import turtlelab.labctl.lab.status.NodeReport;
 
 /** Questions about the health of nodes, as clients see it. */
 public final class TheHealth {
@@ -15,20 +18,26 @@ public final class TheHealth {
     public static Question<NodeHealth> of(NodeSpec turtle) {
         return Question.about("the health of " + turtle.name())
                 .answeredBy(
-                        actor -> NodeReport.of(RunTheLab.as(actor).lab().live(), turtle).health());
+                        actor ->
+                                new ClusterProbe(RunTheLab.as(actor).lab().live())
+                                        .probe(turtle)
+                                        .health());
     }
 
-    /** The nodes that are not healthy. */
+    /** The nodes that are not healthy, and whether they form separate clusters. */
     public static Question<List<String>> unhealthyNodes() {
-        return Question.about("the turtles that are not healthy")
-                .answeredBy(
-                        actor -> {
-                            var lab = RunTheLab.as(actor).lab();
-                            return lab.turtles().stream()
-                                    .map(turtle -> NodeReport.of(lab.live(), turtle))
-                                    .filter(report -> !report.isHealthy())
-                                    .map(report -> report.node().name() + ": " + report.reason())
-                                    .toList();
-                        });
+        return Question.about("the turtles that are not healthy").answeredBy(TheHealth::problems);
+    }
+
+    private static List<String> problems(Actor actor) {
+        var status = Waits.get(new ClusterProbe(RunTheLab.as(actor).lab().live())::probe);
+        var problems = new ArrayList<String>();
+        status.split().ifPresent(it -> problems.add(it.toString()));
+        for (var report : status.reports()) {
+            if (!report.isHealthy()) {
+                problems.add(report.node().name() + ": " + report.reason());
+            }
+        }
+        return problems;
     }
 }

@@ -11,7 +11,7 @@ import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.action.TemporaryLab;
 import turtlelab.labctl.lab.action.UpAction;
-import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.render.ProgressReporter;
 
@@ -67,7 +67,8 @@ final class BenchLab implements AutoCloseable {
     }
 
     private NodeReport leaderReport() throws InterruptedException {
-        return LabStatus.settled(lab)
+        return new ClusterProbe(lab)
+                .settle()
                 .leader()
                 .orElseThrow(
                         () ->

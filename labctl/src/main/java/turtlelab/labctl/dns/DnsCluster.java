@@ -19,7 +19,7 @@ import turtlelab.labctl.lab.action.DownAction;
 import turtlelab.labctl.lab.action.HealthWaiter;
 import turtlelab.labctl.lab.action.StartAction;
 import turtlelab.labctl.lab.preflight.LabPreflight;
-import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.NodeHealth;
 import turtlelab.labctl.render.ProgressReporter;
 
@@ -143,8 +143,9 @@ public final class DnsCluster {
     /** The node never becomes healthy, but the split can only be diagnosed once it responds. */
     private void awaitReachable(NodeSpec node, Duration timeout) throws InterruptedException {
         var deadline = Deadline.in(timeout, lab.time());
-        while (LabStatus.probeHealth(lab, List.of(node)).reports().stream()
-                .anyMatch(it -> it.health() == NodeHealth.UNREACHABLE)) {
+        while (new ClusterProbe(lab)
+                .probeHealth(List.of(node)).reports().stream()
+                        .anyMatch(it -> it.health() == NodeHealth.UNREACHABLE)) {
             if (deadline.isOver()) {
                 progress.note("%s does not respond: see `labctl logs`".formatted(node.name()));
                 return;

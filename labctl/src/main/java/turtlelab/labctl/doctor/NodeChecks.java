@@ -2,11 +2,13 @@ package turtlelab.labctl.doctor;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.preflight.AddressCheck;
 import turtlelab.labctl.lab.preflight.Diagnostic;
 import turtlelab.labctl.lab.preflight.LeftoverDataCheck;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.NodeReport;
 
@@ -15,9 +17,6 @@ import turtlelab.labctl.lab.status.NodeReport;
  * healthy.
  */
 record NodeChecks(LiveLab lab) {
-    private static final String MERGE_CLUSTERS =
-            "choose the cluster to keep, copy the keys that only the other has, then run `labctl"
-                    + " replace NODE` for the other's nodes";
 
     List<Diagnostic> findings() {
         var nodes = lab.lab().nodes();
@@ -26,11 +25,10 @@ record NodeChecks(LiveLab lab) {
         var findings = new ArrayList<>(addressCheck.findings(idle));
         findings.addAll(new LeftoverDataCheck(lab).findings(nodes));
         if (lab.folder().recorded().isPresent()) {
-            var reports = reports();
-            reports.stream().map(NodeChecks::health).forEach(findings::add);
-            new LabStatus(reports)
-                    .clusterIdMismatch()
-                    .ifPresent(it -> findings.add(Diagnostic.problem(it, MERGE_CLUSTERS)));
+            var status = probe();
+            status.reports().stream().map(NodeChecks::health).forEach(findings::add);
+            status.split()
+                    .ifPresent(it -> findings.add(Diagnostic.problem(it.cause(), it.repair())));
         } else {
             findings.add(Diagnostic.note("no lab exists", "labctl up"));
         }
@@ -41,18 +39,21 @@ record NodeChecks(LiveLab lab) {
         return lab.process(node).isEmpty();
     }
 
-    private List<NodeReport> reports() {
+    private LabStatus probe() {
         try {
-            return LabStatus.probe(lab).reports();
+            return new ClusterProbe(lab).probe();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            return List.of();
+            return new LabStatus(List.of(), Optional.empty());
         }
     }
 
     private static Diagnostic health(NodeReport report) {
         var node = report.node();
         var what = "%s: %s".formatted(node.name(), report.health());
+        if (report.hasFailed()) {
+            return Diagnostic.problem(what + ", " + report.reason(), report.failureFix());
+        }
         return switch (report.health()) {
             case HEALTHY -> Diagnostic.ok(what);
             case STOPPED ->

@@ -1,15 +1,12 @@
 package turtlelab.labctl.fault;
 
 import java.time.Duration;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import turtlelab.common.base.Deadline;
-import turtlelab.common.base.InParallel;
-import turtlelab.common.client.NodeStatus;
 import turtlelab.common.quorum.Voters;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
@@ -19,7 +16,9 @@ import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.fault.model.TargetResolver;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabMembership;
+import turtlelab.labctl.lab.status.LabStatus;
 
 /**
  * The checks before a fault is injected: which nodes its roles refer to, and whether a quorum
@@ -35,8 +34,9 @@ record FaultPreflight(LiveLab lab, EffectiveFaults active) {
         if (!spec.needsLeader()) {
             return new TargetResolver(names.toList());
         }
-        var running = running();
-        var leader = leader(running);
+        var status = awaitLeader();
+        var running = running(status);
+        var leader = status.leader().orElseThrow().node().name();
         var affected = active.nodes(_ -> true);
         var membership = LabMembership.fetch(lab, lab.lab().node(leader));
         var named = spec.groups().stream().flatMap(List::stream).toList();
@@ -54,29 +54,19 @@ record FaultPreflight(LiveLab lab, EffectiveFaults active) {
                         .toList());
     }
 
-    /** Uses the status call, which unlike a health check does not block on isolated nodes. */
-    private String leader(List<String> running) throws InterruptedException {
-        for (var deadline = Deadline.in(ELECTION_TIMEOUT, lab.time());
-                !running.isEmpty() && !deadline.isOver(); ) {
-            var terms =
-                    InParallel.map(
-                            running,
-                            it ->
-                                    lab.client(lab.lab().node(it))
-                                            .status()
-                                            .toOptional()
-                                            .filter(NodeStatus::isLeader)
-                                            .map(NodeStatus::term)
-                                            .orElse(-1L));
-            long latest = Collections.max(terms);
-            if (latest >= 0) {
-                return running.get(terms.indexOf(latest));
+    private LabStatus awaitLeader() throws InterruptedException {
+        var deadline = Deadline.in(ELECTION_TIMEOUT, lab.time());
+        var status = new ClusterProbe(lab).probeRoles();
+        while (status.leader().isEmpty()) {
+            if (running(status).isEmpty() || deadline.isOver()) {
+                throw new LabException(
+                        LabException.Kind.UNHEALTHY,
+                        "there is no leader: name the nodes, or see `labctl status`");
             }
             lab.time().pause(Duration.ofMillis(100));
+            status = new ClusterProbe(lab).probeRoles();
         }
-        throw new LabException(
-                LabException.Kind.UNHEALTHY,
-                "there is no leader: name the nodes, or see `labctl status`");
+        return status;
     }
 
     /**
@@ -84,9 +74,11 @@ record FaultPreflight(LiveLab lab, EffectiveFaults active) {
      * restore the data.
      */
     void checkQuorum(Fault fault) throws InterruptedException {
-        var nodes = running().stream().map(lab.lab()::node).toList();
-        var membership = newestMembership(nodes);
-        var running = membership.map(it -> it.runningVoters(nodes)).orElseGet(this::running);
+        var probe = new ClusterProbe(lab);
+        var status = probe.probeRoles();
+        var nodes = running(status).stream().map(lab.lab()::node).toList();
+        var membership = probe.fetchMembership(status);
+        var running = membership.map(it -> it.runningVoters(nodes)).orElse(running(status));
         int voters = membership.map(it -> it.voters().size()).orElse(lab.lab().nodes().size());
         int quorum = Voters.quorum(voters);
         int left =
@@ -108,36 +100,17 @@ record FaultPreflight(LiveLab lab, EffectiveFaults active) {
         }
     }
 
-    /** From the node that has applied most: an isolated one may have missed a change. */
-    private Optional<LabMembership> newestMembership(List<NodeSpec> nodes)
-            throws InterruptedException {
-        var applied =
-                InParallel.map(
-                        nodes,
-                        it ->
-                                lab.client(it)
-                                        .status()
-                                        .toOptional()
-                                        .map(NodeStatus::appliedIndex)
-                                        .orElse(-1L));
-        return nodes.stream()
-                .sorted(Comparator.comparingLong(it -> -applied.get(nodes.indexOf(it))))
-                .flatMap(it -> LabMembership.fetch(lab, it).stream())
-                .findFirst();
-    }
-
-    private List<String> running() {
-        return lab.lab().nodes().stream()
-                .filter(
-                        node ->
-                                lab.process(node)
-                                        .filter(
-                                                it ->
-                                                        !it.paused()
-                                                                || active.throttleRatio(node.name())
-                                                                        > 0)
-                                        .isPresent())
-                .map(NodeSpec::name)
-                .toList();
+    /** A throttled node is paused only part of the time. */
+    private List<String> running(LabStatus status) {
+        var names = new ArrayList<String>();
+        for (var report : status.reports()) {
+            var name = report.node().name();
+            if (report.process()
+                    .filter(it -> !it.paused() || active.throttleRatio(name) > 0)
+                    .isPresent()) {
+                names.add(name);
+            }
+        }
+        return names;
     }
 }

@@ -22,6 +22,7 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Signal;
 import turtlelab.labctl.lab.action.ReplaceAction;
 import turtlelab.labctl.lab.action.StartAction;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.render.ProgressReporter;
 
 /** The one-time actions on processes and files when a fault is injected and when it is healed. */
@@ -171,9 +172,8 @@ record ProcessFaults(LiveLab lab, ProgressReporter progress) {
     }
 
     private boolean isHealthyVoter(NodeSpec node) {
-        var client = lab.client(node);
-        return client.health().toOptional().isPresent()
-                && client.status().toOptional().filter(it -> !it.isLearner()).isPresent();
+        var report = new ClusterProbe(lab).probe(node);
+        return report.isHealthy() && !report.status().orElseThrow().isLearner();
     }
 
     private static boolean stops(FaultKind kind) {

@@ -9,6 +9,7 @@ import turtlelab.labctl.incident.canary.OrderLog;
 import turtlelab.labctl.incident.canary.ShopOrder;
 import turtlelab.labctl.incident.scenario.IncidentContext;
 import turtlelab.labctl.incident.scenario.IncidentScenario;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.NodeReport;
 
@@ -28,7 +29,7 @@ public record RepairCheck(Optional<String> problem, List<ShopOrder> lost) {
 
     static RepairCheck of(IncidentScenario scenario, IncidentContext context)
             throws InterruptedException {
-        var status = LabStatus.settled(context.lab());
+        var status = new ClusterProbe(context.lab()).settle();
         var healthy =
                 status.reports().stream()
                         .filter(NodeReport::isHealthy)
@@ -46,7 +47,7 @@ public record RepairCheck(Optional<String> problem, List<ShopOrder> lost) {
             IncidentContext context, LabStatus status, List<NodeSpec> healthy) {
         var client = context.lab().client(healthy.getFirst());
         var members = client.members().toOptional().orElse(List.of());
-        if (!status.allMembersHealthy() || healthy.size() < members.size()) {
+        if (!status.isHealthy() || healthy.size() < members.size()) {
             return Optional.of("Writes are acknowledged, but not every member is healthy.");
         }
         return members.stream().filter(it -> !it.learner()).count() < MIN_VOTERS

@@ -20,6 +20,10 @@ import turtlelab.labctl.fault.relay.RelayLink;
 import turtlelab.labctl.incident.IncidentStore;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.kube.KubeControlPlane;
+import turtlelab.labctl.lab.status.ClusterProbe;
+import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.NodeHealth;
+import turtlelab.labctl.lab.status.NodeReport;
 
 /** A collector of the {@link LabFact}s that a lesson's clauses need, for one observation. */
 final class FactCollector {
@@ -43,7 +47,13 @@ final class FactCollector {
     }
 
     /** Thread-safe. */
-    void addNode(NodeSpec node, Optional<NodeProcess> process, Optional<NodeStatus> status) {
+    void addNode(NodeReport report) {
+        var node = report.node();
+        var process = report.process();
+        var status = report.status();
+        if (report.health() == NodeHealth.STOPPED) {
+            put(LabFact.EXIT_ERROR.key(node.name()), new ClusterProbe(lab).readExitError(node));
+        }
         put(LabFact.PID.key(node.name()), process.map(NodeProcess::pid));
         put(LabFact.VERSION.key(node.name()), status.map(NodeStatus::version));
         if (status.isPresent() && lesson.checks(CheckKeyword.METRIC)) {
@@ -51,6 +61,20 @@ final class FactCollector {
             lesson.values(CheckKeyword.METRIC)
                     .forEach(it -> put(LabFact.METRIC.key(node.name(), it), metric(text, it)));
         }
+    }
+
+    void addSplit(LabStatus status) {
+        status.split()
+                .ifPresent(
+                        split -> {
+                            facts.put(LabFact.SPLIT.key(), split.cause() + "; " + split.repair());
+                            split.outsiders()
+                                    .forEach(
+                                            it ->
+                                                    facts.put(
+                                                            LabFact.OUTSIDER.key(it.name()),
+                                                            "yes"));
+                        });
     }
 
     /** The rounded sum of the selected samples. */

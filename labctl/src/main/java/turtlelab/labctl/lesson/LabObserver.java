@@ -1,38 +1,27 @@
 package turtlelab.labctl.lesson;
 
-import java.io.IOException;
-import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.check.CheckKeyword;
 import turtlelab.classroom.lesson.check.ObservedLab;
 import turtlelab.common.base.InParallel;
 import turtlelab.common.client.NodeStatus;
-import turtlelab.common.client.PeerPortClient;
 import turtlelab.common.client.RemoteMember;
-import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.status.ClusterProbe;
+import turtlelab.labctl.lab.status.LabMembership;
+import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.NodeReport;
 
 /**
  * An observer that probes all nodes of a lab concurrently, collecting only what a lesson's
  * conditions need.
  */
 record LabObserver(LiveLab lab, Lesson lesson) {
-    private static final Duration TIMEOUT = Duration.ofSeconds(2);
-
-    private record NodeProbe(
-            NodeSpec node, Optional<NodeProcess> process, Optional<NodeStatus> status) {
-        long term() {
-            return status.map(NodeStatus::term).orElse(0L);
-        }
-    }
 
     /** What is known without probing: node names and URLs. */
     static ObservedLab outline(LiveLab lab) {
@@ -56,55 +45,51 @@ record LabObserver(LiveLab lab, Lesson lesson) {
      * @param measures whether to time a write, if a condition needs that
      */
     ObservedLab observe(boolean measures) throws InterruptedException {
+        var probe = new ClusterProbe(lab);
+        var status = probe.probeRoles();
         var collector = new FactCollector(lab, lesson);
-        var all = InParallel.map(lab.lab().nodes(), it -> probe(it, collector));
-        var responding = all.stream().filter(it -> it.status().isPresent()).toList();
-        var leaders =
-                responding.stream().filter(it -> it.status().orElseThrow().isLeader()).toList();
-        var leading = leaders.stream().max(Comparator.comparingLong(NodeProbe::term));
-        var leader = leading.map(NodeProbe::node);
-        var source = leading.or(() -> responding.stream().findFirst());
+        InParallel.forEach(status.reports(), collector::addNode);
+        collector.addSplit(status);
+        var leader = status.leader().map(NodeReport::node);
+        var source =
+                status.leader()
+                        .or(
+                                () ->
+                                        status.reports().stream()
+                                                .filter(it -> it.status().isPresent())
+                                                .findFirst());
         var keys = source.map(it -> collector.addStore(it.node(), it.status().orElseThrow()));
         var faults = new FaultStore(lab.faultDaemon()).effective();
         collector.addFaults(faults);
         collector.addEnvironment();
         new RaftFactCollector(lab, lesson).addTo(collector.facts());
         return new ObservedLab(
-                all.stream()
-                        .map(it -> node(lab, it.node(), state(it, leaders), it.term()))
+                status.reports().stream()
+                        .map(it -> node(lab, it.node(), state(it, status), it.term()))
                         .toList(),
                 leader.map(NodeSpec::name).orElse(""),
                 source.map(it -> members(it.node())).orElse(List.of()),
-                lesson.checks(CheckKeyword.CLUSTERS) ? clusters(all) : 0,
+                lesson.checks(CheckKeyword.CLUSTERS) ? probe.countClusters(status) : 0,
                 faults.faults().stream().map(Fault::words).toList(),
                 keys.orElse(Map.of()),
                 leader.filter(_ -> measures).map(this::writeMillis).orElse(ObservedLab.NO_WRITE),
                 collector.facts());
     }
 
-    private NodeProbe probe(NodeSpec node, FactCollector collector) {
-        var process = lab.process(node);
-        var status =
-                process.filter(it -> !it.paused())
-                        .flatMap(_ -> lab.client(node).status().toOptional());
-        collector.addNode(node, process, status);
-        return new NodeProbe(node, process, status);
-    }
-
-    private static ObservedLab.State state(NodeProbe probe, List<NodeProbe> leaders) {
+    private static ObservedLab.State state(NodeReport probe, LabStatus all) {
         if (probe.process().isEmpty()) {
             return ObservedLab.State.STOPPED;
         }
         if (probe.process().get().paused()) {
             return ObservedLab.State.PAUSED;
         }
-        return probe.status().map(own -> following(own, leaders)).orElse(ObservedLab.State.LOST);
+        return probe.status().map(own -> following(own, all)).orElse(ObservedLab.State.LOST);
     }
 
-    private static ObservedLab.State following(NodeStatus own, List<NodeProbe> leaders) {
-        return leaders.stream()
+    private static ObservedLab.State following(NodeStatus own, LabStatus all) {
+        return all.reports().stream()
                 .flatMap(it -> it.status().stream())
-                .filter(it -> it.memberId() == own.leader() && !own.isCorrupt())
+                .filter(it -> it.isLeader() && it.memberId() == own.leader() && !own.isCorrupt())
                 .map(
                         it ->
                                 own.appliedIndex() < it.commitIndex()
@@ -115,7 +100,10 @@ record LabObserver(LiveLab lab, Lesson lesson) {
     }
 
     private List<ObservedLab.Member> members(NodeSpec source) {
-        return peerPort(source).members().orElse(List.of()).stream()
+        return LabMembership.fetch(lab, source)
+                .map(LabMembership::members)
+                .orElse(List.of())
+                .stream()
                 .map(it -> new ObservedLab.Member(it.hex(), name(it), it.learner()))
                 .toList();
     }
@@ -126,26 +114,6 @@ record LabObserver(LiveLab lab, Lesson lesson) {
                 .map(NodeSpec::name)
                 .findFirst()
                 .orElse(member.name());
-    }
-
-    private int clusters(List<NodeProbe> all) throws InterruptedException {
-        var running =
-                all.stream().filter(it -> it.process().isPresent()).map(NodeProbe::node).toList();
-        var ids = InParallel.map(running, this::clusterId);
-        return (int) ids.stream().flatMap(Optional::stream).distinct().count();
-    }
-
-    private Optional<String> clusterId(NodeSpec node) {
-        try {
-            return Optional.of(peerPort(node).clusterId());
-        } catch (IOException _) {
-            return Optional.empty(); // no response
-        }
-    }
-
-    private PeerPortClient peerPort(NodeSpec node) {
-        var url = lab.lab().url(lab.driver().endpoint(node, lab.lab().ports().peer()));
-        return new PeerPortClient(url, TIMEOUT, lab.tls(CertSubject.LABCTL_PEER));
     }
 
     private long writeMillis(NodeSpec leader) {

@@ -19,7 +19,9 @@ public record ViewCaption(LabViewState view) {
         if (clusters.size() > 1) {
             return clusters.stream()
                     .map(it -> "%s (%s)".formatted(it.getKey(), String.join(", ", it.getValue())))
-                    .collect(Collectors.joining(" and ", clusters.size() + " cluster IDs: ", "."));
+                    .collect(
+                            Collectors.joining(
+                                    " and ", clusters.size() + " separate clusters: ", "."));
         }
         var leaders = view.inRole(LabEvent.RaftRole.LEADER);
         return switch (leaders.size()) {

@@ -148,7 +148,7 @@ class LabViewStateTest {
                         new LabEvent.Cluster("t3", "aa"));
 
         assertThat(new ViewCaption(view).text())
-                .isEqualTo("2 cluster IDs: aa (t2, t3) and bb (t1).");
+                .isEqualTo("2 separate clusters: aa (t2, t3) and bb (t1).");
         assertThat(view.leader()).contains("t2");
     }
 

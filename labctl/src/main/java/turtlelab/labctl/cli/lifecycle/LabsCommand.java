@@ -20,6 +20,7 @@ import turtlelab.labctl.client.NodeResult;
 import turtlelab.labctl.lab.Seat;
 import turtlelab.labctl.lab.registry.LabDescriptor;
 import turtlelab.labctl.lab.registry.LabRegistry;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.render.TerminalTable;
 
 /** {@code labctl labs}. */
@@ -68,7 +69,7 @@ public final class LabsCommand implements Callable<Integer> {
         var rows = new ArrayList<Row>();
         for (var lab : labs) {
             var urls = lab.descriptor().endpoints();
-            int healthy = (int) urls.stream().filter(serving::contains).count();
+            int healthy = countMainCluster(urls.stream().filter(serving::contains).toList());
             rows.add(new Row(lab, own.containsAll(urls) ? Optional.of(healthy) : Optional.empty()));
         }
         return rows;
@@ -81,6 +82,14 @@ public final class LabsCommand implements Callable<Integer> {
                 .filter(i -> responses.get(i) instanceof NodeResult.Success)
                 .mapToObj(urls::get)
                 .toList();
+    }
+
+    /** Nodes that form other clusters are of no use to this one. */
+    private static int countMainCluster(List<String> serving) throws InterruptedException {
+        return serving.size()
+                - ClusterProbe.findSplit(serving, TIMEOUT)
+                        .map(it -> it.outsiders().size())
+                        .orElse(0);
     }
 
     private static TerminalTable table(List<Row> rows) {

@@ -15,7 +15,7 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.action.StartAction;
 import turtlelab.labctl.lab.action.StopAction;
 import turtlelab.labctl.lab.preflight.LabPreflight;
-import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.render.ProgressReporter;
 
@@ -67,6 +67,7 @@ public final class RestartCommand extends NodeLifecycleCommand {
             new StopAction(lab, progress, limit).run(batch);
             new StartAction(lab, progress, limit).run(batch);
         }
+        new ClusterProbe(lab).probeRoles().requireOneCluster();
     }
 
     private void check(LabEngine engine, List<NodeSpec> nodes, ProgressReporter progress) {
@@ -83,11 +84,12 @@ public final class RestartCommand extends NodeLifecycleCommand {
     /** Nodes that are down come first, so that the quorum holds. */
     private static List<List<NodeSpec>> oneByOne(LiveLab lab, List<NodeSpec> nodes)
             throws InterruptedException {
-        return LabStatus.probe(lab, nodes).reports().stream()
-                .sorted(
-                        Comparator.comparing(NodeReport::isActive)
-                                .thenComparing(NodeReport::isLeader))
-                .map(it -> List.of(it.node()))
-                .toList();
+        return new ClusterProbe(lab)
+                .probe(nodes).reports().stream()
+                        .sorted(
+                                Comparator.comparing(NodeReport::isActive)
+                                        .thenComparing(NodeReport::isLeader))
+                        .map(it -> List.of(it.node()))
+                        .toList();
     }
 }

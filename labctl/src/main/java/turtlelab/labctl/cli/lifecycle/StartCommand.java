@@ -11,6 +11,7 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.action.DataSwapAction;
 import turtlelab.labctl.lab.action.ForceNewCluster;
 import turtlelab.labctl.lab.action.StartAction;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.render.ProgressReporter;
 
 /** {@code labctl start}. */
@@ -53,6 +54,7 @@ public final class StartCommand extends NodeLifecycleCommand {
         } else {
             new StartAction(lab, progress, limit).run(nodes);
         }
+        new ClusterProbe(lab).probeRoles().requireOneCluster();
         print("endpoints: " + lab.endpoints());
     }
 }

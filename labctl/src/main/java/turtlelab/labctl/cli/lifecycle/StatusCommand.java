@@ -16,6 +16,7 @@ import turtlelab.labctl.cli.support.StatusPrinter;
 import turtlelab.labctl.incident.IncidentStore;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.kube.KubeControlPlane;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.slowmotion.SlowMotionMessages;
 
@@ -54,12 +55,10 @@ public final class StatusCommand implements Callable<Integer> {
         var lab = options.existing();
         var nodes = NodeArguments.named(lab, names);
         while (true) {
-            var status = LabStatus.probe(lab, nodes);
+            var status = new ClusterProbe(lab).probe(nodes);
             print(lab, status);
             if (!watch || options.session().streams().out().checkError()) {
-                return status.allMembersHealthy() && status.clusterIdMismatch().isEmpty()
-                        ? ExitCodes.OK
-                        : ExitCodes.UNHEALTHY;
+                return status.isHealthy() ? ExitCodes.OK : ExitCodes.UNHEALTHY;
             }
             lab.time().pause(REFRESH_INTERVAL);
         }
@@ -86,6 +85,7 @@ public final class StatusCommand implements Callable<Integer> {
         }
         if (!new IncidentStore(lab.folder())
                 .isOpenInThisLab()) { // in an incident the learner finds the fix
+            StatusPrinter.fixes(status).forEach(out::println);
             out.print(StatusPrinter.noSpaceAdvice(status));
         }
         out.flush();

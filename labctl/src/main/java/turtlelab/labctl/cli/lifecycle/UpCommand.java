@@ -25,6 +25,7 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.RelayMode;
 import turtlelab.labctl.lab.action.RestoreAction;
 import turtlelab.labctl.lab.action.UpAction;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabStatus;
 
 /** {@code labctl up}. */
@@ -124,7 +125,8 @@ public final class UpCommand implements Callable<Integer> {
                                     .or(lab.faultDaemon()::relayMode)
                                     .orElse(RelayMode.PEERS));
         }
-        var status = LabStatus.settled(lab, timeout.limit(lab));
+        var status = new ClusterProbe(lab).settle(timeout.limit(lab));
+        status.requireOneCluster();
         var out = session.streams().out();
         if (json) {
             out.println(StatusPrinter.json(lab, status));

@@ -17,6 +17,7 @@ import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.status.ClusterSplit;
 import turtlelab.labctl.lab.status.EffectiveSettings;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.NodeReport;
@@ -109,7 +110,16 @@ public final class StatusPrinter {
                 probe.reports().stream()
                         .filter(NodeReport::needsIntervention)
                         .map(report -> report.node().name() + ": " + report.reason());
-        return Stream.concat(probe.clusterIdMismatch().stream(), ofNodes);
+        return Stream.concat(probe.split().map(ClusterSplit::cause).stream(), ofNodes);
+    }
+
+    /** The repairs for separate clusters and for nodes that have failed. */
+    public static List<String> fixes(LabStatus probe) {
+        var failed =
+                probe.reports().stream().filter(NodeReport::hasFailed).map(NodeReport::failureFix);
+        return Stream.concat(probe.split().map(ClusterSplit::repair).stream(), failed)
+                .map("fix: "::concat)
+                .toList();
     }
 
     private static String[] cells(NodeReport report) {
@@ -137,6 +147,7 @@ public final class StatusPrinter {
         for (var report : probe.reports()) {
             var json = nodes.addObject();
             fill(json, lab, report, settings.getOrDefault(report.node().name(), Map.of()));
+            probe.split().ifPresent(it -> json.put("split", it.cause()));
             if (clockSpeed != ClockSpeed.FULL) {
                 json.put("time", clockSpeed.toString());
             }

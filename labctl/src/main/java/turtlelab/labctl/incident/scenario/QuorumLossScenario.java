@@ -8,7 +8,7 @@ import turtlelab.labctl.fault.KillFault;
 import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeNumbering;
-import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.ClusterProbe;
 
 /**
  * The {@code more-power} scenario: a fourth voter never starts, and one of the three loses its
@@ -49,7 +49,7 @@ final class QuorumLossScenario implements IncidentScenario {
 
     @Override
     public boolean hasSymptoms(IncidentContext context) throws InterruptedException {
-        var status = LabStatus.probe(context.lab());
+        var status = new ClusterProbe(context.lab()).probe();
         return status.leader().isEmpty()
                 && status.reports().stream().filter(it -> it.status().isPresent()).count() == 2;
     }

@@ -15,7 +15,7 @@ import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.RelayMode;
 import turtlelab.labctl.lab.action.UpAction;
-import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.render.ProgressReporter;
 
 /** A helper that scenarios use to create and prepare a lab of three turtles. */
@@ -79,7 +79,8 @@ public final class ScenarioSetup {
     IncidentContext healthy(UnaryOperator<Lab> change) throws InterruptedException {
         var lab = create(plan(change));
         var leader =
-                LabStatus.settled(lab, TIMEOUT)
+                new ClusterProbe(lab)
+                        .settle(TIMEOUT)
                         .leader()
                         .orElseThrow(() -> failed("a leader"))
                         .node();

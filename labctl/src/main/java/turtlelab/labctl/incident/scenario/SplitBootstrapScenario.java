@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.preflight.LabPreflight;
-import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.NodeReport;
 
 /**
@@ -37,7 +37,7 @@ final class SplitBootstrapScenario implements IncidentScenario {
 
     @Override
     public boolean hasSymptoms(IncidentContext context) throws InterruptedException {
-        var status = LabStatus.probe(context.lab());
+        var status = new ClusterProbe(context.lab()).probe();
         return status.allHealthy()
                 && status.reports().stream().filter(NodeReport::isLeader).count() == 2
                 && isSplit(context);
@@ -57,6 +57,6 @@ final class SplitBootstrapScenario implements IncidentScenario {
     }
 
     private static boolean isSplit(IncidentContext context) throws InterruptedException {
-        return LabStatus.probe(context.lab()).clusterIdMismatch().isPresent();
+        return new ClusterProbe(context.lab()).probe().split().isPresent();
     }
 }

@@ -10,6 +10,7 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeNumbering;
 import turtlelab.labctl.lab.preflight.LabPreflight;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabMembership;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.NodeReport;
@@ -66,7 +67,7 @@ public final class AddNodeAction {
                     LabException.Kind.REFUSED,
                     "this lab has a node '%s' already: name another".formatted(name));
         }
-        var status = LabStatus.settled(lab);
+        var status = new ClusterProbe(lab).settle();
         var node = NodeNumbering.named(name, nodes);
         new LabPreflight(lab).check(List.of(node));
         var leader =
@@ -145,7 +146,7 @@ public final class AddNodeAction {
                                     .formatted(reason, fix));
             case QuorumVerdict.Allowed(var _, var warning) -> warning.ifPresent(progress::note);
         }
-        if (!status.allMembersHealthy()) {
+        if (!status.isHealthy()) {
             throw new LabException(
                     LabException.Kind.REFUSED,
                     "a node is added to a healthy cluster only: see `labctl status`");

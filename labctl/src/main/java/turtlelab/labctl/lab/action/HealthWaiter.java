@@ -13,6 +13,7 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.machine.MachineDiagnosis;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabMembership;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.NodeHealth;
@@ -126,9 +127,9 @@ public final class HealthWaiter {
      * address of a daemon that failed to bind it.
      */
     private LabStatus probe(List<NodeSpec> nodes) throws InterruptedException {
-        var reported = LabStatus.probeHealth(lab, nodes);
+        var reported = new ClusterProbe(lab).probeHealth(nodes);
         boolean certain = !reported.allHealthy() || lab.driver().reservesAddresses();
-        return certain ? reported : reported.withDaemons(lab);
+        return certain ? reported : new ClusterProbe(lab).checkProcesses(reported);
     }
 
     private void showProgress(NodeReport report) {
@@ -197,16 +198,17 @@ public final class HealthWaiter {
                 : panic;
     }
 
-    private LabException timedOut(LabStatus probe) {
+    private LabException timedOut(LabStatus probe) throws InterruptedException {
+        var split = new ClusterProbe(lab).probeRoles().split().map("%s%n"::formatted).orElse("");
         var why =
                 probe.reports().stream()
                         .map(this::explain)
                         .collect(Collectors.joining(System.lineSeparator()));
         return new LabException(
                 LabException.Kind.UNHEALTHY,
-                ("the cluster is not healthy after %d s:%n%s%s%n"
+                ("the cluster is not healthy after %d s:%n%s%s%n%s"
                                 + "Try `labctl status`, `labctl doctor`.")
-                        .formatted(timeout.toSeconds(), quorumShortfall(probe), why));
+                        .formatted(timeout.toSeconds(), quorumShortfall(probe), why, split));
     }
 
     /** Members outside the lab count towards quorum too, and labctl does not start them. */

@@ -9,6 +9,7 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.preflight.LabPreflight;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabMembership;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.NodeReport;
@@ -49,7 +50,7 @@ public final class ReplaceAction {
      */
     public void run(NodeSpec node) throws InterruptedException {
         requireFullSpeed(node);
-        var status = LabStatus.settled(lab);
+        var status = new ClusterProbe(lab).settle();
         new LabPreflight(lab).checkIdle(List.of(node)); // before the member is removed
         var changer = new MemberEditor(lab, lab.client(contactNode(status, node)));
         remove(changer, status, node);
@@ -85,7 +86,7 @@ public final class ReplaceAction {
     /** Only the first step: removes the nodes' members from the cluster. */
     public void removeMembers(List<NodeSpec> nodes) throws InterruptedException {
         for (var node : nodes) {
-            var status = LabStatus.settled(lab);
+            var status = new ClusterProbe(lab).settle();
             remove(new MemberEditor(lab, lab.client(contactNode(status, node))), status, node);
         }
     }

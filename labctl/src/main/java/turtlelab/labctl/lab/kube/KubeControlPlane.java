@@ -21,7 +21,7 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.preflight.PortCheck;
-import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.render.ProgressReporter;
 
 /** A real kube-apiserver that stores its objects in the lab, and optionally its controllers. */
@@ -95,7 +95,7 @@ public final class KubeControlPlane {
     }
 
     private void prepare(int port) throws InterruptedException {
-        if (LabStatus.settled(lab).leader().isEmpty()) {
+        if (new ClusterProbe(lab).settle().leader().isEmpty()) {
             throw new LabException(
                     LabException.Kind.UNHEALTHY,
                     "the lab has no leader: run `labctl up`, or see `labctl status`");

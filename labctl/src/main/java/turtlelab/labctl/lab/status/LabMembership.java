@@ -47,19 +47,25 @@ public record LabMembership(LiveLab lab, NodeSpec source, List<RemoteMember> mem
         return new PeerPortClient(url, TIMEOUT, lab.tls(CertSubject.LABCTL_PEER));
     }
 
-    /** An error if the node's cluster ID differs from the source's; empty if equal or unknown. */
-    Optional<String> clusterMismatch(NodeSpec node) {
+    /** The node's cluster ID, which its peer port tells even without a leader. */
+    static Optional<String> fetchClusterId(LiveLab lab, NodeSpec node) {
         try {
-            var its = port(lab, node).clusterId();
-            var ours = port(lab, source).clusterId();
-            return its.equals(ours)
-                    ? Optional.empty()
-                    : Optional.of(
-                            "%s, %s, and %s to %s: see `labctl doctor`"
-                                    .formatted(OTHER_CLUSTER, its, source.name(), ours));
+            return Optional.of(port(lab, node).clusterId());
         } catch (IOException _) {
             return Optional.empty();
         }
+    }
+
+    /** An error if the node's cluster ID differs from the source's; empty if equal or unknown. */
+    Optional<String> clusterMismatch(NodeSpec node) {
+        var its = fetchClusterId(lab, node);
+        var ours = fetchClusterId(lab, source);
+        if (its.isEmpty() || ours.isEmpty() || its.equals(ours)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "%s, %s, and %s to %s: see `labctl doctor`"
+                        .formatted(OTHER_CLUSTER, its.get(), source.name(), ours.get()));
     }
 
     /**

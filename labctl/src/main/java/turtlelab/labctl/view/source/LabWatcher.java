@@ -22,6 +22,7 @@ import turtlelab.labctl.slowmotion.RaftEventSources;
 final class LabWatcher implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(150);
     private static final Duration MEMBERS_INTERVAL = Duration.ofMillis(400);
+    private static final Duration SPLIT_INTERVAL = Duration.ofSeconds(1);
 
     private final EventJournal journal;
 
@@ -30,6 +31,7 @@ final class LabWatcher implements AutoCloseable {
     private final PollerGroup always;
     private final PollerGroup forReaders;
     private final KeyWatcher keys;
+    private final ClusterLabels clusters;
     private volatile LiveLab lab;
     private boolean isRead;
     private Optional<Long> membersPolledAt = Optional.empty();
@@ -39,11 +41,13 @@ final class LabWatcher implements AutoCloseable {
         this.lab = lab;
         this.journal = journal;
         keys = new KeyWatcher(lab.time(), journal::publish);
+        clusters = new ClusterLabels(journal::publish);
         forReaders = new PollerGroup(lab.time());
         always = new PollerGroup(lab.time());
         publishLab(lab); // before any poller publishes
         always.add("faults", this::readFaults);
         always.add("members", this::pollMembersIfDue);
+        always.add("split", this::checkSplit);
     }
 
     /** Adjusts the pollers to the current lab, and to whether the journal has readers. */
@@ -58,7 +62,8 @@ final class LabWatcher implements AutoCloseable {
         publishLab(now);
         for (var node : now.lab().nodes()) {
             nodes.computeIfAbsent(
-                    node.name(), _ -> new NodeWatcher(() -> lab, node, names, journal::publish));
+                    node.name(),
+                    _ -> new NodeWatcher(() -> lab, node, names, clusters, journal::publish));
         }
         serveReaders();
     }
@@ -130,6 +135,14 @@ final class LabWatcher implements AutoCloseable {
                 Optional.of(fault.until()).filter(it -> it != Fault.FOREVER));
     }
 
+    private Duration checkSplit() throws InterruptedException {
+        var view = journal.view();
+        clusters.update(
+                lab,
+                view.inRole(LabEvent.RaftRole.LEADER).size() > 1 || view.clusters().size() > 1);
+        return SPLIT_INTERVAL;
+    }
+
     private Duration pollMembersIfDue() {
         var isRecent =
                 membersPolledAt.filter(it -> lab.time().since(it).compareTo(MEMBERS_INTERVAL) < 0);
@@ -167,7 +180,7 @@ final class LabWatcher implements AutoCloseable {
                 lab.client(known.source())
                         .status()
                         .toOptional()
-                        .flatMap(it -> NodeWatcher.cluster(name, it));
+                        .flatMap(it -> clusters.label(name, it));
         cluster.ifPresent(journal::publish);
         if (!journal.view().isInOtherCluster(name)) {
             journal.publish(new LabEvent.Members(members, cluster.map(LabEvent.Cluster::id)));

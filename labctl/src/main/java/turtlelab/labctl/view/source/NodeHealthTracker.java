@@ -78,6 +78,10 @@ final class NodeHealthTracker {
         report();
     }
 
+    synchronized boolean isStopped() {
+        return absence.equals(Optional.of(Health.STOPPED));
+    }
+
     synchronized boolean hasInspector() {
         return isFresh(lastInspected);
     }

@@ -13,6 +13,7 @@ import turtlelab.common.client.NodeStatus;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.status.ClusterProbe;
 
 /**
  * The pollers for one node. They never request {@code /health}: that is a quorum read, and in etcd
@@ -30,11 +31,13 @@ final class NodeWatcher implements AutoCloseable {
     private final Supplier<LiveLab> lab;
     private final NodeSpec node;
     private final Map<Long, String> names;
+    private final ClusterLabels clusters;
     private final NodeHealthTracker health;
     private final PollerGroup pollers;
     private final FailedRpcTracker failures;
     private final Consumer<List<LabEvent>> listener;
     private final Semaphore newFailures = new Semaphore(0);
+    private Optional<String> exitError = Optional.empty();
 
     /**
      * Starts polling.
@@ -45,10 +48,12 @@ final class NodeWatcher implements AutoCloseable {
             Supplier<LiveLab> lab,
             NodeSpec node,
             Map<Long, String> names,
+            ClusterLabels clusters,
             Consumer<List<LabEvent>> listener) {
         this.lab = lab;
         this.node = node;
         this.names = names;
+        this.clusters = clusters;
         health = new NodeHealthTracker(node.name(), lab.get().time(), listener);
         pollers = new PollerGroup(lab.get().time());
         this.listener = listener;
@@ -64,6 +69,7 @@ final class NodeWatcher implements AutoCloseable {
         var sampler = new MetricsSampler(node.name());
         pollers.add("metrics", () -> pollMetrics(sampler));
         pollers.add("failures", this::awaitFailures);
+        pollers.add("exit", this::announceExitError);
     }
 
     /** Signals that the Raft inspector has counted failed RPCs. */
@@ -111,16 +117,32 @@ final class NodeWatcher implements AutoCloseable {
 
     private void onStatus(NodeStatus status) {
         names.put(status.memberId(), node.name());
-        cluster(node.name(), status).ifPresent(it -> listener.accept(List.of(it)));
-        var leader = names.getOrDefault(status.leader(), Long.toHexString(status.leader()));
+        clusters.label(node.name(), status).ifPresent(it -> listener.accept(List.of(it)));
+        var leader =
+                status.isLeader()
+                        ? node.name()
+                        : names.getOrDefault(status.leader(), Long.toHexString(status.leader()));
         health.onStatus(status, Optional.of(leader).filter(_ -> status.knowsALeader()));
     }
 
-    /** Empty if the status has no cluster ID. */
-    static Optional<LabEvent.Cluster> cluster(String name, NodeStatus status) {
-        return Optional.of(status.clusterId())
-                .filter(id -> id != 0)
-                .map(id -> new LabEvent.Cluster(name, Long.toHexString(id)));
+    private Duration announceExitError() {
+        try {
+            var error =
+                    health.isStopped()
+                            ? new ClusterProbe(lab.get()).readExitError(node)
+                            : Optional.<String>empty();
+            if (error.isPresent() && !error.equals(exitError)) {
+                var text = "%s exited with an error: %s".formatted(node.name(), error.get());
+                listener.accept(
+                        List.of(
+                                new LabEvent.Moment(
+                                        LabEvent.Topic.NOTE, Optional.of(node.name()), text)));
+            }
+            exitError = error;
+        } catch (LabException _) {
+            health.onMachineLost();
+        }
+        return METRICS_POLL;
     }
 
     private Duration findProcess() {

@@ -18,7 +18,7 @@ import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.NodeHealth;
 import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.render.ProgressReporter;
@@ -49,23 +49,23 @@ class EtcdLabIT {
     @Test
     void aLabIsCreatedGrownBrokenAndHealed() throws InterruptedException {
         new UpAction(lab, ProgressReporter.silent(), TIMEOUT).run();
-        assertThat(LabStatus.probe(lab).leader()).isPresent();
+        assertThat(new ClusterProbe(lab).probe().leader()).isPresent();
         var second =
                 new AddNodeAction(
                                 lab,
                                 ProgressReporter.silent(),
                                 AddNodeAction.Options.learnerFirst(TIMEOUT))
                         .run("turtle2");
-        assertThat(LabStatus.probe(lab).allHealthy()).isTrue();
+        assertThat(new ClusterProbe(lab).probe().allHealthy()).isTrue();
 
         var kill = new KillFault(lab, second);
         kill.inject();
-        assertThat(LabStatus.probe(lab).reports())
+        assertThat(new ClusterProbe(lab).probe().reports())
                 .extracting(NodeReport::health)
                 .containsExactly(NodeHealth.UNHEALTHY, NodeHealth.STOPPED);
         new StartAction(lab, ProgressReporter.silent(), Duration.ofMinutes(1))
                 .run(List.of(kill.node()));
-        assertThat(LabStatus.probe(lab).allHealthy()).isTrue();
+        assertThat(new ClusterProbe(lab).probe().allHealthy()).isTrue();
     }
 
     @Test
@@ -75,14 +75,14 @@ class EtcdLabIT {
         var node = lab.lab().node("turtle3");
         var faults = new FaultInjector(lab, ProgressReporter.silent());
         faults.add(FaultSpec.parse("wipe turtle3"), true);
-        var leader = LabStatus.settled(lab, TIMEOUT).leader().orElseThrow().node();
+        var leader = new ClusterProbe(lab).settle(TIMEOUT).leader().orElseThrow().node();
         var changer = new MemberEditor(lab, lab.client(leader));
         changer.remove(changer.member(node).orElseThrow());
         var added = changer.add(node, false);
 
         new StartAction(lab, ProgressReporter.silent(), TIMEOUT).run(List.of(node));
 
-        assertThat(LabStatus.settled(lab, TIMEOUT).allHealthy()).isTrue();
+        assertThat(new ClusterProbe(lab).settle(TIMEOUT).allHealthy()).isTrue();
         assertThat(faults.active()).isEmpty();
         faults.healOwn();
         assertThat(changer.member(node).orElseThrow().id()).isEqualTo(added.id());

@@ -21,7 +21,7 @@ import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeNumbering;
 import turtlelab.labctl.lab.Signal;
-import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.render.ProgressReporter;
 
 class StartActionIT {
@@ -187,7 +187,7 @@ class StartActionIT {
         start(nodes);
         var fix = "it is not a member of the cluster: run `labctl replace turtle3`";
         assertThat(progress.told()).contains("turtle3: " + fix);
-        assertThat(LabStatus.probe(lab).allMembersHealthy()).isTrue();
+        assertThat(new ClusterProbe(lab).probe().isHealthy()).isTrue();
         assertThatThrownBy(() -> start(List.of("turtle3")))
                 .hasMessageContaining("turtle3 died right after its start (%s)".formatted(fix));
     }

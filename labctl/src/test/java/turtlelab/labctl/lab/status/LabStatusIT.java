@@ -36,7 +36,7 @@ class LabStatusIT {
     @Test
     void aRunningNodeThatDoesNotRespondYetIsAwaited() throws InterruptedException {
         driver.silences.put("turtle3", 4);
-        var labStatus = LabStatus.settled(lab);
+        var labStatus = new ClusterProbe(lab).settle();
         assertThat(labStatus.allHealthy()).isTrue();
         assertThat(driver.silences).containsEntry("turtle3", 0);
     }
@@ -44,13 +44,13 @@ class LabStatusIT {
     @Test
     void aLeaderIsWaitedForToo() throws InterruptedException {
         driver.questionsToElection.set(7);
-        assertThat(LabStatus.settled(lab).leader()).isPresent();
+        assertThat(new ClusterProbe(lab).settle().leader()).isPresent();
     }
 
     @Test
     void aNodeThatNeverRespondsIsShownAsSuchAfterTheTimeout() throws InterruptedException {
         driver.silences.put("turtle3", Integer.MAX_VALUE);
-        assertThat(LabStatus.settled(lab).reports())
+        assertThat(new ClusterProbe(lab).settle().reports())
                 .extracting(NodeReport::health)
                 .containsExactly(NodeHealth.HEALTHY, NodeHealth.HEALTHY, NodeHealth.UNREACHABLE);
     }
@@ -59,16 +59,17 @@ class LabStatusIT {
     void aNodeOfAnotherClusterIsUnhealthyRatherThanRemoved() throws InterruptedException {
         driver.remove(driver.id("127.2.120.4"));
         driver.complaints.put("turtle3", Integer.MAX_VALUE);
-        assertThat(LabStatus.probe(lab).reports().getLast().health()).isEqualTo(NodeHealth.REMOVED);
+        assertThat(new ClusterProbe(lab).probe().reports().getLast().health())
+                .isEqualTo(NodeHealth.REMOVED);
 
         driver.strangers.add("turtle3");
-        var labStatus = LabStatus.probe(lab);
+        var labStatus = new ClusterProbe(lab).probe();
         var stranger = labStatus.reports().getLast();
         assertThat(stranger.health()).isEqualTo(NodeHealth.UNHEALTHY);
         assertThat(stranger.reason())
                 .startsWith("it belongs to another cluster, bad, and turtle1 to c1");
         assertThat(stranger.needsIntervention()).isTrue();
-        assertThat(labStatus.allMembersHealthy()).isFalse();
+        assertThat(labStatus.isHealthy()).isFalse();
     }
 
     @Test
@@ -76,7 +77,7 @@ class LabStatusIT {
         lab.signal(lab.lab().node("turtle2"), Signal.KILL);
         lab.signal(lab.lab().node("turtle3"), Signal.KILL);
         driver.remove(driver.id("127.2.120.4"));
-        var reports = LabStatus.probe(lab).reports();
+        var reports = new ClusterProbe(lab).probe().reports();
         assertThat(reports)
                 .extracting(NodeReport::health)
                 .containsExactly(NodeHealth.HEALTHY, NodeHealth.STOPPED, NodeHealth.REMOVED);
@@ -86,10 +87,10 @@ class LabStatusIT {
 
     @Test
     void twoHealthyClustersAreReportedByTheirIds() throws InterruptedException {
-        assertThat(LabStatus.probe(lab).clusterIdMismatch()).isEmpty();
+        assertThat(new ClusterProbe(lab).probe().split()).isEmpty();
         driver.strangers.add("turtle1");
 
-        assertThat(LabStatus.probe(lab).clusterIdMismatch().orElseThrow())
+        assertThat(new ClusterProbe(lab).probe().split().orElseThrow().cause())
                 .startsWith("2 cluster IDs")
                 .endsWith("bad on turtle1; c1 on turtle2, turtle3");
     }

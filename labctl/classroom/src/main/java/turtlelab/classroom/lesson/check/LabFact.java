@@ -6,6 +6,12 @@ public enum LabFact {
     PID("pid"),
     /** By node. */
     VERSION("version"),
+    /** By node: the error that ended it, while it is stopped. */
+    EXIT_ERROR("exit-error"),
+    /** Cause and repair, if the nodes do not form one cluster. */
+    SPLIT("split"),
+    /** By node: present if it belongs to another cluster than the main one. */
+    OUTSIDER("outsider"),
     /** By node: {@code in}, {@code out} or {@code both}, if all its peer links are cut that way. */
     CUT("cut"),
     CUT_LINKS("cut-links"),

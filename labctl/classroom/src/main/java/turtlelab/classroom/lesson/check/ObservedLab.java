@@ -12,7 +12,7 @@ import java.util.function.Predicate;
  *
  * @param leader the leader of the highest term; empty if none
  * @param members from the leader, or else the first node that responds
- * @param clusters the number of distinct cluster IDs
+ * @param clusters the number of separate clusters
  * @param faults active faults, as {@code labctl fault list} prints them
  * @param keys the existing keys that the lesson checks
  * @param writeMillis write latency; {@link #NO_WRITE} if no write was tried or it failed

@@ -1,0 +1,239 @@
+package turtlelab.labctl.lab.status;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import turtlelab.common.base.Deadline;
+import turtlelab.common.base.InParallel;
+import turtlelab.common.client.NodeStatus;
+import turtlelab.drivers.api.MachineLostException;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.labctl.client.NodeClient;
+import turtlelab.labctl.client.NodeResult;
+import turtlelab.labctl.lab.LiveLab;
+
+/** The one way to find out the state of a lab's cluster. It asks all nodes concurrently. */
+public record ClusterProbe(LiveLab lab) {
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(5);
+
+    /** The prefix that turtled reports only when its own data is corrupt. */
+    private static final String CORRUPT = "ALARM CORRUPT: ";
+
+    /** Probes all nodes; takes a few seconds at most in any state. */
+    public LabStatus probe() throws InterruptedException {
+        return probe(lab.lab().nodes());
+    }
+
+    /** Probes these nodes. */
+    public LabStatus probe(List<NodeSpec> nodes) throws InterruptedException {
+        return markRemoved(compare(InParallel.map(nodes, this::probe)));
+    }
+
+    /** Probes one node, without regard to the others. */
+    public NodeReport probe(NodeSpec node) {
+        try {
+            var report = askStatus(node);
+            return switch (report.health()) {
+                case STOPPED -> explainStop(node);
+                case HEALTHY -> confirmByRead(report);
+                case UNREACHABLE ->
+                        lab.client(node).healthError().toOptional().orElse("").contains(CORRUPT)
+                                ? report.asCorrupt()
+                                : report;
+                default -> report;
+            };
+        } catch (MachineLostException e) {
+            return NodeReport.ofLostMachine(node, e);
+        }
+    }
+
+    /** Probes repeatedly for a few seconds, to allow for an election or a busy machine. */
+    public LabStatus settle() throws InterruptedException {
+        return settle(SETTLE_TIMEOUT);
+    }
+
+    /** Probes until a node reports that it leads and all running nodes have responded. */
+    public LabStatus settle(Duration timeout) throws InterruptedException {
+        var deadline = Deadline.in(timeout, lab.time());
+        var status = probe();
+        while (!status.isSettled() && !deadline.isOver()) {
+            lab.time().pause(POLL_INTERVAL);
+            status = probe();
+        }
+        return status;
+    }
+
+    /**
+     * Asks all nodes for their status only. Without the read that confirms a node's health, this
+     * causes no Raft traffic, and does not wait for an isolated node.
+     */
+    public LabStatus probeRoles() throws InterruptedException {
+        return compare(InParallel.map(lab.lab().nodes(), this::tryAskStatus));
+    }
+
+    /** Asks only for that read, which is cheapest for starting nodes. */
+    public LabStatus probeHealth(List<NodeSpec> nodes) throws InterruptedException {
+        return new LabStatus(InParallel.map(nodes, this::askHealth), Optional.empty());
+    }
+
+    /** Checks every node's process, since another one may respond on its address. */
+    public LabStatus checkProcesses(LabStatus status) throws InterruptedException {
+        return new LabStatus(InParallel.map(status.reports(), this::checkProcess), status.split());
+    }
+
+    /**
+     * The membership from the node that has applied most: an isolated one may have missed a change.
+     */
+    public Optional<LabMembership> fetchMembership(LabStatus status) {
+        return status.reports().stream()
+                .filter(it -> it.process().isPresent())
+                .sorted(
+                        Comparator.comparingLong(
+                                it -> -it.status().map(NodeStatus::appliedIndex).orElse(-1L)))
+                .flatMap(it -> LabMembership.fetch(lab, it.node()).stream())
+                .findFirst();
+    }
+
+    /** The number of clusters that the running nodes form, those without a client API included. */
+    public int countClusters(LabStatus status) throws InterruptedException {
+        var running = status.reports().stream().filter(it -> it.process().isPresent()).toList();
+        var ids = InParallel.map(running, it -> LabMembership.fetchClusterId(lab, it.node()));
+        int distinct = (int) ids.stream().flatMap(Optional::stream).distinct().count();
+        return Math.max(distinct, status.split().map(it -> it.clusters().size()).orElse(0));
+    }
+
+    /** The error that ended a stopped node; empty if a signal did. */
+    public Optional<String> readExitError(NodeSpec node) {
+        return ExitErrors.find(lab.lastLogLines(node, ExitErrors.LINES), lab.hasLocalFiles(node));
+    }
+
+    /** Compares the nodes at these client URLs, for a lab whose files belong to another user. */
+    public static Optional<ClusterSplit> findSplit(List<String> urls, Duration timeout)
+            throws InterruptedException {
+        var statuses =
+                InParallel.map(urls, url -> new NodeClient(url, timeout).status().toOptional());
+        var reports = new ArrayList<NodeReport>();
+        var clients = new HashMap<NodeSpec, NodeClient>();
+        for (int i = 0; i < urls.size(); i++) {
+            var address = "127.0.0." + (i + 1); // only tells the nodes apart
+            var node = new NodeSpec("node" + i, address, address);
+            clients.put(node, new NodeClient(urls.get(i), timeout));
+            statuses.get(i).ifPresent(it -> reports.add(NodeReport.of(node, it)));
+        }
+        return ClusterSplit.find(
+                reports,
+                node ->
+                        Objects.requireNonNull(clients.get(node))
+                                .members()
+                                .toOptional()
+                                .orElse(List.of()));
+    }
+
+    private LabStatus compare(List<NodeReport> reports) {
+        return new LabStatus(
+                reports,
+                ClusterSplit.find(
+                        reports,
+                        node ->
+                                LabMembership.fetch(lab, node)
+                                        .map(LabMembership::members)
+                                        .orElse(List.of())));
+    }
+
+    private NodeReport tryAskStatus(NodeSpec node) {
+        try {
+            return askStatus(node);
+        } catch (MachineLostException e) {
+            return NodeReport.ofLostMachine(node, e);
+        }
+    }
+
+    private NodeReport askStatus(NodeSpec node) {
+        var process = lab.process(node);
+        if (process.isEmpty()) {
+            return NodeReport.of(node, NodeHealth.STOPPED, "it is not running");
+        }
+        if (process.get().paused()) {
+            return NodeReport.of(node, NodeHealth.PAUSED, "it is paused").withProcess(process);
+        }
+        return switch (lab.client(node).status()) {
+            case NodeResult.Success<NodeStatus>(var status) ->
+                    NodeReport.of(node, status).withProcess(process);
+            case NodeResult.Failure<NodeStatus>(var why) ->
+                    NodeReport.of(node, NodeHealth.UNREACHABLE, why).withProcess(process);
+        };
+    }
+
+    private NodeReport confirmByRead(NodeReport report) {
+        return lab.client(report.node()).health() instanceof NodeResult.Failure<Boolean>(var why)
+                ? report.with(NodeHealth.UNHEALTHY, why)
+                : report;
+    }
+
+    private NodeReport explainStop(NodeSpec node) {
+        if (!lab.isProvisioned(node)) {
+            return NodeReport.of(node, NodeHealth.UNPROVISIONED, "it is not provisioned");
+        }
+        return NodeReport.ofStopped(node, readExitError(node));
+    }
+
+    /** A full node still serves reads and takes part in Raft, so it has started. */
+    private NodeReport askHealth(NodeSpec node) {
+        return switch (lab.client(node).healthErrorIgnoringSpace()) {
+            case NodeResult.Success<String>(var error) -> {
+                var report =
+                        NodeReport.of(
+                                node,
+                                error.isEmpty() ? NodeHealth.HEALTHY : NodeHealth.UNHEALTHY,
+                                error);
+                yield error.contains(CORRUPT) ? report.asCorrupt() : report;
+            }
+            case NodeResult.Failure<String>(var why) ->
+                    checkProcess(NodeReport.of(node, NodeHealth.UNREACHABLE, why));
+        };
+    }
+
+    private NodeReport checkProcess(NodeReport report) {
+        try {
+            var process = lab.process(report.node());
+            if (process.isEmpty()) {
+                return NodeReport.ofStopped(report.node(), Optional.empty());
+            }
+            var checked = report.withProcess(process);
+            return process.get().paused()
+                    ? checked.with(NodeHealth.PAUSED, "it is paused")
+                    : checked;
+        } catch (MachineLostException e) {
+            return NodeReport.ofLostMachine(report.node(), e);
+        }
+    }
+
+    /** Marks unhealthy nodes that are no longer members. */
+    private LabStatus markRemoved(LabStatus status) {
+        var serving =
+                status.reports().stream()
+                        .filter(NodeReport::isHealthy)
+                        .map(NodeReport::node)
+                        .toList();
+        // With several serving clusters, a node that one does not list may belong to another.
+        if (status.allHealthy()
+                || serving.isEmpty()
+                || serving.stream().anyMatch(status::isOutside)) {
+            return status;
+        }
+        return LabMembership.fetch(lab, serving.getFirst())
+                .map(
+                        known ->
+                                status.reports().stream()
+                                        .map(it -> it.withMembership(known))
+                                        .toList())
+                .map(reports -> new LabStatus(reports, status.split()))
+                .orElse(status);
+    }
+}
