@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import turtlelab.common.base.Clock;
-import turtlelab.common.base.Deadline;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.common.labclock.LabClock;
 import turtlelab.drivers.api.NodeSpec;
@@ -131,7 +130,7 @@ public final class FaultDaemonProcess {
     }
 
     public boolean isRunning() {
-        return daemon().process().isPresent();
+        return daemon().isRunning();
     }
 
     /** Whether the fault daemon was started and has died. */
@@ -156,11 +155,7 @@ public final class FaultDaemonProcess {
 
     /** Kills the fault daemon and deletes all faults; their effects disappear with the nodes. */
     public void stop() throws InterruptedException {
-        daemon().process()
-                .flatMap(it -> ProcessHandle.of(it.pid()))
-                .ifPresent(ProcessHandle::destroyForcibly);
-        Deadline.in(Duration.ofSeconds(10), Clock.SYSTEM)
-                .await(Duration.ofMillis(10), () -> !isRunning());
+        daemon().kill();
         FileTree.remove(path());
     }
 

@@ -10,8 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.regex.Pattern;
 import turtlelab.classroom.lesson.LessonSetup;
-import turtlelab.common.base.Clock;
-import turtlelab.common.base.Deadline;
 import turtlelab.common.base.IoErrors;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LabException;
@@ -31,7 +29,6 @@ record LessonServices(LabFolder folder) {
     private static final List<String> COMMANDS = List.of("dns", "discovery");
     private static final Pattern ADDRESS = Pattern.compile("\\S+:[0-9]+\\S*");
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     static boolean isService(List<String> args) {
         return COMMANDS.contains(args.getFirst()) && args.contains("serve");
@@ -65,12 +62,7 @@ record LessonServices(LabFolder folder) {
         var all = new ArrayList<>(new BackgroundClients(folder).all());
         COMMANDS.forEach(it -> all.add(daemon(home(it))));
         for (var daemon : all) {
-            daemon.process()
-                    .flatMap(it -> ProcessHandle.of(it.pid()))
-                    .ifPresent(ProcessHandle::destroyForcibly);
-            var _ =
-                    Deadline.in(TIMEOUT, Clock.SYSTEM)
-                            .await(POLL_INTERVAL, () -> daemon.process().isEmpty());
+            daemon.kill();
         }
         FileTree.remove(new ProgressStore(folder).services());
     }
@@ -86,10 +78,7 @@ record LessonServices(LabFolder folder) {
         }
         var daemon = daemon(home);
         daemon.launch(List.of(), command(args));
-        var _ =
-                Deadline.in(TIMEOUT, Clock.SYSTEM)
-                        .await(POLL_INTERVAL, () -> listens(home) || daemon.process().isEmpty());
-        if (!listens(home)) {
+        if (!daemon.awaitReady(TIMEOUT, () -> listens(home))) {
             throw new LabException(
                     LabException.Kind.UNAVAILABLE,
                     "`labctl %s` does not start: %s".formatted(String.join(" ", args), log(home)));

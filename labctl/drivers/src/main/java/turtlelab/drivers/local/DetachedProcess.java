@@ -12,10 +12,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.Deadline;
 import turtlelab.drivers.api.HostTools;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.exec.CommandFailedException;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.Shell;
 import turtlelab.drivers.exec.ShellCommand;
@@ -32,6 +36,8 @@ public final class DetachedProcess {
             List.of("perl", "-MPOSIX", "-e", "setsid; exec @ARGV or die $!", "--");
 
     private static final Path DEV_NULL = Path.of("/dev/null");
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(30);
 
     private final Path home;
     private final Path log;
@@ -85,6 +91,38 @@ public final class DetachedProcess {
         return record.process()
                 .filter(_ -> !record.isCopied())
                 .filter(it -> processes.runsIn(it.pid(), home, log));
+    }
+
+    public boolean isRunning() {
+        return process().isPresent();
+    }
+
+    /** Polls until the condition holds; false if the daemon exits or the timeout is over first. */
+    public boolean awaitReady(Duration timeout, BooleanSupplier isReady)
+            throws InterruptedException {
+        var _ =
+                Deadline.in(timeout, Clock.SYSTEM)
+                        .await(POLL_INTERVAL, () -> isReady.getAsBoolean() || !isRunning());
+        return isReady.getAsBoolean();
+    }
+
+    /**
+     * Kills the daemon and waits for its exit, unless it is the calling process.
+     *
+     * @throws LabException if it does not exit
+     */
+    public void kill() throws InterruptedException {
+        var handle = process().flatMap(it -> ProcessHandle.of(it.pid()));
+        if (handle.isEmpty() || handle.get().equals(ProcessHandle.current())) {
+            return;
+        }
+        handle.get().destroyForcibly();
+        if (!Deadline.in(KILL_TIMEOUT, Clock.SYSTEM).await(POLL_INTERVAL, () -> !isRunning())) {
+            throw new LabException(
+                    LabException.Kind.UNAVAILABLE,
+                    "process %d, whose log is %s, does not exit after SIGKILL"
+                            .formatted(handle.get().pid(), log));
+        }
     }
 
     private List<String> detached(List<String> prefix, ShellCommand daemon) {

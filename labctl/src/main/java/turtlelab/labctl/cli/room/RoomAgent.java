@@ -3,7 +3,6 @@ package turtlelab.labctl.cli.room;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -14,8 +13,6 @@ import turtlelab.classroom.room.learner.RoomMembership;
 import turtlelab.classroom.room.learner.SeatFolder;
 import turtlelab.classroom.room.roster.RoomOffer;
 import turtlelab.classroom.room.teacher.RoomFolder;
-import turtlelab.common.base.Clock;
-import turtlelab.common.base.Deadline;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.local.DetachedProcess;
@@ -32,7 +29,7 @@ import turtlelab.labctl.lesson.ProgressStore;
  */
 public final class RoomAgent {
     private static final String MAIN = "turtlelab.labctl.cli.Labctl";
-    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+
     private static final Set<String> HOOKED_COMMANDS = Set.of("up", "down", "lesson", "incident");
 
     private final LabFolder lab;
@@ -119,23 +116,13 @@ public final class RoomAgent {
     }
 
     boolean isRunning() {
-        return process().process().isPresent();
+        return process().isRunning();
     }
 
     /** Kills the process, unless it is the current one, which is about to exit. */
     void stop() {
-        process()
-                .process()
-                .flatMap(it -> ProcessHandle.of(it.pid()))
-                .filter(it -> !it.equals(ProcessHandle.current()))
-                .ifPresent(this::kill);
-    }
-
-    private void kill(ProcessHandle running) {
-        running.destroyForcibly();
         try {
-            Deadline.in(STOP_TIMEOUT, Clock.SYSTEM)
-                    .await(Duration.ofMillis(10), () -> !isRunning());
+            process().kill();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

@@ -6,8 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import turtlelab.common.base.Clock;
-import turtlelab.common.base.Deadline;
 import turtlelab.common.text.AtomicFile;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LabException;
@@ -22,8 +20,6 @@ import turtlelab.labctl.lab.LabFolder;
  */
 public final class CanaryProcess {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     private final LabFolder folder;
     private final Path path;
@@ -52,8 +48,7 @@ public final class CanaryProcess {
         var values = List.of(folder.path(), shopDir, firstNode, lifetime.toSeconds());
         var arguments = values.stream().map(String::valueOf).toList();
         canary().launch(List.of(), ChildJvm.command(Canary.class.getName(), arguments));
-        if (!Deadline.in(START_TIMEOUT, Clock.SYSTEM)
-                .await(POLL_INTERVAL, () -> Files.exists(readyFile()))) {
+        if (!canary().awaitReady(START_TIMEOUT, () -> Files.exists(readyFile()))) {
             throw new LabException(
                     LabException.Kind.UNAVAILABLE, "the canary does not start: see " + log());
         }
@@ -61,15 +56,12 @@ public final class CanaryProcess {
 
     /** Whether the canary runs. */
     public boolean isRunning() {
-        return canary().process().isPresent();
+        return canary().isRunning();
     }
 
     /** Kills the canary and removes its directory. */
     public void stop() throws InterruptedException {
-        canary().process()
-                .flatMap(it -> ProcessHandle.of(it.pid()))
-                .ifPresent(ProcessHandle::destroyForcibly);
-        var _ = Deadline.in(STOP_TIMEOUT, Clock.SYSTEM).await(POLL_INTERVAL, () -> !isRunning());
+        canary().kill();
         FileTree.remove(path);
     }
 

@@ -4,12 +4,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import turtlelab.common.base.Clock;
-import turtlelab.common.base.Deadline;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.ShellCommand;
@@ -18,7 +15,6 @@ import turtlelab.labctl.lab.ProgramLocator;
 
 /** One program of the control plane. All its state is in etcd, so it is simply killed. */
 record KubeProcess(String name, Path home) {
-    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
 
     Path log() {
         return home.resolve("log");
@@ -71,14 +67,6 @@ record KubeProcess(String name, Path home) {
     }
 
     void kill() throws InterruptedException {
-        process()
-                .flatMap(it -> ProcessHandle.of(it.pid()))
-                .ifPresent(ProcessHandle::destroyForcibly);
-        if (!Deadline.in(STOP_TIMEOUT, Clock.SYSTEM)
-                .await(Duration.ofMillis(20), () -> process().isEmpty())) {
-            throw new LabException(
-                    LabException.Kind.UNAVAILABLE,
-                    "%s does not exit: end the process in %s".formatted(name, home.resolve("pid")));
-        }
+        new DetachedProcess(home, log()).kill();
     }
 }
