@@ -18,7 +18,7 @@ import turtlelab.features.base.Skip;
 import turtlelab.labctl.cli.support.ClientVariables;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.fault.FaultInjector;
-import turtlelab.labctl.fault.PauseFault;
+import turtlelab.labctl.fault.action.PauseFault;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.lab.LiveLab;

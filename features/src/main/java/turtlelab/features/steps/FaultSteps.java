@@ -22,7 +22,6 @@ import turtlelab.features.questions.TheLeader;
 import turtlelab.features.tasks.InjectFaults;
 import turtlelab.features.tasks.ReadFromPausedNode;
 import turtlelab.labctl.fault.SupportedFaults;
-import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.lab.status.NodeHealth;
 
@@ -154,8 +153,7 @@ public final class FaultSteps {
         var fault = FaultSpec.parse(text);
         var unsupported = new SupportedFaults(theLab().live()).unsupportedReason(fault);
         Skip.unless(unsupported.isEmpty(), unsupported.orElse(""));
-        if (fault.kind().effect() == FaultKind.Effect.DAMAGE
-                || fault.kind() == FaultKind.POWER_LOSS) {
+        if (fault.kind().isIrreversible()) {
             theLab().requireDisposable("the fault " + fault.spelling());
         }
         theOperator().attemptsTo(InjectFaults.with(fault));

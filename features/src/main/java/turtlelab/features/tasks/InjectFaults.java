@@ -4,7 +4,7 @@ import java.util.List;
 import net.serenitybdd.screenplay.Performable;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.lab.ScenarioLab;
-import turtlelab.labctl.fault.PauseFault;
+import turtlelab.labctl.fault.action.PauseFault;
 import turtlelab.labctl.fault.model.FaultSpec;
 
 /** Tasks that inject and heal faults, and stop and start nodes. */

@@ -10,7 +10,7 @@ import turtlelab.common.client.RangeQuery;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.RunTheLab;
 import turtlelab.features.abilities.UseTheApi;
-import turtlelab.labctl.fault.PauseFault;
+import turtlelab.labctl.fault.action.PauseFault;
 
 /**
  * A task that sends a linearizable read to a paused node and resumes it while the request is

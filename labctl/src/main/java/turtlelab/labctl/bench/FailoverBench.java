@@ -8,7 +8,7 @@ import turtlelab.labctl.bench.workload.BenchConnections;
 import turtlelab.labctl.bench.workload.BenchTargets;
 import turtlelab.labctl.bench.workload.GrpcLoadLoop;
 import turtlelab.labctl.bench.workload.UnaryLoad;
-import turtlelab.labctl.fault.KillFault;
+import turtlelab.labctl.fault.action.KillFault;
 import turtlelab.labctl.lab.action.HealthWaiter;
 import turtlelab.labctl.lab.action.StartAction;
 import turtlelab.labctl.render.ProgressReporter;

@@ -108,7 +108,7 @@ public final class FaultInjector {
      * healed.
      */
     private void rollBack(Fault fault) {
-        if (fault.kind().needsDaemon() || fault.kind() == FaultKind.MOVE_LEADER) {
+        if (fault.kind().needsDaemon() || fault.kind().effect() == FaultKind.Effect.API) {
             store.change(all -> all.filter(it -> it.id() != fault.id()));
         }
     }
@@ -192,7 +192,7 @@ public final class FaultInjector {
     }
 
     private boolean isRepaired(Fault fault) {
-        return (fault.hasHealError() || fault.kind() == FaultKind.WIPE)
+        return (fault.hasHealError() || fault.kind().effect() == FaultKind.Effect.DAMAGE)
                 && processes.isUndone(fault);
     }
 

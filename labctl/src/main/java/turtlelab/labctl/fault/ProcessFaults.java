@@ -11,15 +11,14 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.InParallel;
-import turtlelab.common.labcontrol.LabSocket;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.labctl.fault.action.FaultActions;
+import turtlelab.labctl.fault.action.PauseFault;
 import turtlelab.labctl.fault.model.EffectiveFaults;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.Signal;
 import turtlelab.labctl.lab.action.ReplaceAction;
 import turtlelab.labctl.lab.action.StartAction;
 import turtlelab.labctl.lab.status.ClusterProbe;
@@ -32,53 +31,15 @@ record ProcessFaults(LiveLab lab, ProgressReporter progress) {
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(1);
 
     void inject(Fault fault) throws InterruptedException {
-        var effect = fault.kind().effect();
-        var nodes = fault.nodes().stream().map(lab.lab()::node).toList();
-        if (fault.kind() == FaultKind.POWER_LOSS) {
-            InParallel.forEach(nodes, this::dropUnsyncedWrites);
-        } else if (fault.kind() == FaultKind.MOVE_LEADER) {
-            new LeaderTransfer(lab).inject();
-        } else if (fault.kind() == FaultKind.REMOVE_MEMBER) {
-            new ReplaceAction(lab, progress, timeout()).removeMembers(nodes);
-        }
-        if (effect == FaultKind.Effect.TERMINATE || effect == FaultKind.Effect.DAMAGE) {
-            InParallel.forEach(
-                    nodes, node -> lab.signal(node, Signal.KILL)); // all at the same time
-            for (var node : nodes) {
-                new KillFault(lab, node).inject();
-                damage(fault.kind(), node);
-            }
-        } else if (fault.kind() == FaultKind.PAUSE) {
-            for (var node : nodes) {
-                new PauseFault(lab, node).inject();
-            }
-        }
-    }
-
-    private void dropUnsyncedWrites(NodeSpec node) {
-        if (lab.signal(node, Signal.CONT)) { // a paused node could not respond
-            new NodeControlClient(lab, node).send(LabSocket.POWER_LOSS);
-            lab.signal(node, Signal.KILL);
-        }
-    }
-
-    private void damage(FaultKind kind, NodeSpec node) {
-        var data = lab.driver().location(node).data();
         try {
-            switch (kind) {
-                case WIPE ->
-                        lab.driver()
-                                .shell(node)
-                                .expect(
-                                        ShellCommand.of(
-                                                "rm", "-rf", data.resolve("member").toString()));
-                case FLIP_BYTE -> new WalCorruptor(data).flipByte();
-                case CUT_TAIL -> new WalCorruptor(data).cutTail();
-                default -> {}
-            }
+            fault.kind().action().inject(lab, nodesOf(fault), progress);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private List<NodeSpec> nodesOf(Fault fault) {
+        return lab.lab().nodes().stream().filter(it -> fault.nodes().contains(it.name())).toList();
     }
 
     /**
@@ -129,7 +90,7 @@ record ProcessFaults(LiveLab lab, ProgressReporter progress) {
         if (!rest.linkFaults().isEmpty()) {
             InParallel.forEach(dead, lab::launch); // link faults may keep them unhealthy
         } else if (!dead.isEmpty()) {
-            new StartAction(lab, progress, timeout()).run(dead);
+            new StartAction(lab, progress, FaultActions.startTimeout(lab)).run(dead);
         }
     }
 
@@ -145,33 +106,28 @@ record ProcessFaults(LiveLab lab, ProgressReporter progress) {
                 }
             }
         }
-        new ReplaceAction(lab, progress, timeout()).run(nodes);
+        new ReplaceAction(lab, progress, FaultActions.startTimeout(lab)).run(nodes);
     }
 
     /** Whether the user has ended it by `start`, `resume` or by replacing the member. */
     boolean isUndone(Fault fault) {
-        if (fault.hasHealError()) {
-            return lab.lab().nodes().stream()
-                    .filter(it -> fault.nodes().contains(it.name()))
-                    .allMatch(this::isHealthyVoter);
+        var nodes = nodesOf(fault);
+        var kind = fault.kind();
+        if (fault.hasHealError() || (kind.endsAtStart() && damages(kind))) {
+            return nodes.stream().allMatch(this::isHealthyVoter);
         }
-        var daemons =
-                lab.lab().nodes().stream()
-                        .filter(it -> fault.nodes().contains(it.name()))
-                        .map(lab::process);
-        return switch (fault.kind()) {
-            case KILL, POWER_LOSS -> daemons.allMatch(Optional::isPresent);
-            case WIPE ->
-                    daemons.allMatch(Optional::isPresent)
-                            && lab.lab().nodes().stream()
-                                    .filter(it -> fault.nodes().contains(it.name()))
-                                    .allMatch(this::isHealthyVoter);
-            case PAUSE -> daemons.allMatch(it -> it.isPresent() && !it.get().paused());
-            default -> false;
-        };
+        if (kind == FaultKind.PAUSE) {
+            return nodes.stream()
+                    .map(lab::process)
+                    .allMatch(it -> it.isPresent() && !it.get().paused());
+        }
+        return kind.endsAtStart() && nodes.stream().map(lab::process).allMatch(Optional::isPresent);
     }
 
     private boolean isHealthyVoter(NodeSpec node) {
+        if (lab.process(node).isEmpty()) {
+            return false;
+        }
         var report = new ClusterProbe(lab).probe(node);
         return report.isHealthy() && !report.status().orElseThrow().isLearner();
     }
@@ -182,10 +138,6 @@ record ProcessFaults(LiveLab lab, ProgressReporter progress) {
 
     private static boolean damages(FaultKind kind) {
         return kind.effect() == FaultKind.Effect.DAMAGE;
-    }
-
-    private Duration timeout() {
-        return lab.driver().requestTimeout().multipliedBy(30);
     }
 
     private List<NodeSpec> releasedNodes(

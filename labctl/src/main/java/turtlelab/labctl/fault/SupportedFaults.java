@@ -7,49 +7,14 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.fault.model.TargetResolver;
-import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.RelayMode;
 
 /** The faults that a lab's driver and engine support. */
 public record SupportedFaults(LiveLab lab) {
 
-    /** A phrase that names where a fault kind is supported. */
-    public static String supportedBy(FaultKind kind) {
-        return switch (kind.effect()) {
-            case DROP -> "every driver, but docker only as root and with nft";
-            case RELAY ->
-                    kind == FaultKind.DELAY
-                            ? "every driver but docker"
-                            : "the drivers local and netns";
-            case CONTROL_SOCKET -> "the engine turtled";
-            case DAMAGE -> editsFiles(kind) ? "the drivers local, netns and docker" : "every lab";
-            case DNS -> "`labctl dns serve` of this lab";
-            case TERMINATE, SUSPEND, API ->
-                    kind == FaultKind.POWER_LOSS ? "the engine turtled" : "every lab";
-        };
-    }
-
     public boolean supports(FaultKind kind) {
-        return switch (kind.effect()) {
-            case DROP -> hasFirewall() || has(DriverCapability.RELAY);
-            case RELAY ->
-                    has(DriverCapability.RELAY)
-                            || (kind == FaultKind.DELAY && has(DriverCapability.NETEM));
-            case TERMINATE ->
-                    has(DriverCapability.KILL)
-                            && (kind != FaultKind.POWER_LOSS
-                                    || lab.lab().engine() == Engine.TURTLED);
-            case SUSPEND -> has(DriverCapability.PAUSE);
-            case CONTROL_SOCKET -> lab.lab().engine() == Engine.TURTLED;
-            case DAMAGE ->
-                    !editsFiles(kind) || lab.lab().nodes().stream().allMatch(lab::hasLocalFiles);
-            case API, DNS -> true;
-        };
-    }
-
-    private static boolean editsFiles(FaultKind kind) {
-        return kind == FaultKind.FLIP_BYTE || kind == FaultKind.CUT_TAIL;
+        return kind.requirement().isMetBy(lab);
     }
 
     public boolean hasFirewall() {
@@ -66,7 +31,7 @@ public record SupportedFaults(LiveLab lab) {
                                     spec.spelling(),
                                     lab.lab().engine(),
                                     lab.lab().driver(),
-                                    supportedBy(kind)));
+                                    kind.requirement().where()));
         }
         boolean byRelay =
                 kind.effect() == FaultKind.Effect.RELAY

@@ -79,14 +79,14 @@ final class FaultListCommand implements Callable<Integer> {
         for (var kind : FaultKind.values()) {
             table.row(kind.usage(), kind.description(), supported.supports(kind) ? "yes" : "no");
             byRequirement
-                    .computeIfAbsent(SupportedFaults.supportedBy(kind), _ -> new ArrayList<>())
+                    .computeIfAbsent(kind.requirement().where(), _ -> new ArrayList<>())
                     .add(kind.label());
             all.addObject()
                     .put("kind", kind.toString())
                     .put("usage", kind.usage())
                     .put("meaning", kind.description())
                     .put("possible", supported.supports(kind))
-                    .put("with", SupportedFaults.supportedBy(kind));
+                    .put("with", kind.requirement().where());
         }
         var lines = new ArrayList<>(table.lines(options.session().terminal().width()));
         byRequirement.forEach(

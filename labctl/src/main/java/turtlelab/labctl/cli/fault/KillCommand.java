@@ -2,7 +2,7 @@ package turtlelab.labctl.cli.fault;
 
 import picocli.CommandLine.Command;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.labctl.fault.KillFault;
+import turtlelab.labctl.fault.action.KillFault;
 import turtlelab.labctl.lab.LiveLab;
 
 /** {@code labctl kill}. */

@@ -2,7 +2,7 @@ package turtlelab.labctl.cli.fault;
 
 import picocli.CommandLine.Command;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.labctl.fault.PauseFault;
+import turtlelab.labctl.fault.action.PauseFault;
 import turtlelab.labctl.lab.LiveLab;
 
 /** {@code labctl pause}. */

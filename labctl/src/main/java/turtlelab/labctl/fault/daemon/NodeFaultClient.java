@@ -4,7 +4,7 @@ import java.util.Optional;
 import turtlelab.common.labcontrol.NodeFaults;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.labctl.fault.NodeControlClient;
+import turtlelab.labctl.fault.action.NodeControlClient;
 import turtlelab.labctl.fault.model.EffectiveFaults;
 import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.lab.LiveLab;

@@ -1,6 +1,5 @@
 package turtlelab.labctl.fault.model;
 
-import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -51,17 +50,7 @@ public record EffectiveFaults(List<Fault> faults, long now) {
     }
 
     private LinkFaults linkFaultsOf(Fault fault) {
-        var intensity = fault.dose();
-        return switch (fault.kind()) {
-            case DELAY ->
-                    LinkFaults.slow(
-                            Duration.ofMillis((long) intensity.amount()),
-                            Duration.ofMillis(intensity.jitterMillis()));
-            case LOSS -> LinkFaults.lossy(intensity.amount());
-            case BANDWIDTH -> LinkFaults.throttled(intensity.amount());
-            case RESET -> LinkFaults.NONE;
-            default -> isInActivePhase(fault) ? LinkFaults.CUT : LinkFaults.NONE;
-        };
+        return isInActivePhase(fault) ? fault.kind().linkFaults(fault.dose()) : LinkFaults.NONE;
     }
 
     public NodeFaults nodeFaults(String node) {
@@ -72,15 +61,9 @@ public record EffectiveFaults(List<Fault> faults, long now) {
     }
 
     private NodeFaults nodeFaultsOf(Fault fault) {
-        double amount = isInActivePhase(fault) ? fault.dose().amount() : 0;
-        return switch (fault.kind()) {
-            case DISK_FULL -> new NodeFaults(true, false, 0, 0, 1);
-            case DISK_ERROR -> new NodeFaults(false, true, 0, 0, 1);
-            case DISK_SLOW -> new NodeFaults(false, false, (long) amount, 0, 1);
-            case CLOCK_OFFSET, CLOCK_JUMP -> new NodeFaults(false, false, 0, (long) amount, 1);
-            case CLOCK_DRIFT -> new NodeFaults(false, false, 0, 0, 1 + amount);
-            default -> NodeFaults.NONE;
-        };
+        return isInActivePhase(fault)
+                ? fault.kind().nodeFaults(fault.dose().amount())
+                : NodeFaults.NONE;
     }
 
     private boolean isInActivePhase(Fault fault) {
@@ -98,8 +81,7 @@ public record EffectiveFaults(List<Fault> faults, long now) {
 
     /** Whether the fault cuts its links, always or periodically. */
     public boolean cutsLinks(Fault fault) {
-        return fault.kind().isLinkFault()
-                && (fault.kind() == FaultKind.FLAP || linkFaultsOf(fault).cut());
+        return fault.kind().isLinkFault() && fault.kind().linkFaults(fault.dose()).cut();
     }
 
     /**

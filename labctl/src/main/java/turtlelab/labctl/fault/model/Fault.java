@@ -3,6 +3,7 @@ package turtlelab.labctl.fault.model;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import java.time.Duration;
 import java.util.List;
 import turtlelab.labctl.fault.relay.RelayLink;
 
@@ -37,7 +38,16 @@ public record Fault(
      *
      * @param amount in the unit of its kind's {@link FaultUnit}
      */
-    public record Intensity(double amount, long jitterMillis, long everyMillis) {}
+    public record Intensity(double amount, long jitterMillis, long everyMillis) {
+
+        Duration time() {
+            return Duration.ofMillis((long) amount);
+        }
+
+        Duration jitter() {
+            return Duration.ofMillis(jitterMillis);
+        }
+    }
 
     /** Creates a visible fault. */
     public Fault(

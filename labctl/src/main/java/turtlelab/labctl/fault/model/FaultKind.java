@@ -1,46 +1,111 @@
 package turtlelab.labctl.fault.model;
 
-import java.util.HashMap;
-import java.util.Locale;
-import java.util.Map;
-import java.util.stream.Stream;
+import static turtlelab.labctl.fault.model.FaultDefinition.define;
 
-/** The kinds of fault. */
+import java.util.Locale;
+import java.util.stream.Stream;
+import turtlelab.common.labcontrol.NodeFaults;
+import turtlelab.labctl.fault.action.FaultAction;
+import turtlelab.labctl.fault.action.FaultActions;
+import turtlelab.labctl.fault.model.FaultDefinition.Trait;
+import turtlelab.labctl.fault.relay.LinkFaults;
+
+/** The kinds of fault, each with all that defines it. Files store a constant's name. */
 public enum FaultKind {
-    PARTITION(Effect.DROP, FaultUnit.NONE, "A / B", "no link between the groups"),
-    ISOLATE(Effect.DROP, FaultUnit.NONE, "NODES", "no link to any other"),
-    HALVES(Effect.DROP, FaultUnit.NONE, "", "the leader is in the smaller half"),
-    BRIDGE(Effect.DROP, FaultUnit.NONE, "", "two halves, and one node in both"),
-    RING(Effect.DROP, FaultUnit.NONE, "", "each of five sees another majority"),
-    FLAP(Effect.DROP, FaultUnit.NONE, "NODES", "links go down and up in turn"),
-    LOSS(Effect.DROP, FaultUnit.SHARE, "NODES 20%", "packets are lost"),
-    DELAY(Effect.RELAY, FaultUnit.TIME, "NODES 100ms", "added latency"),
-    BANDWIDTH(Effect.RELAY, FaultUnit.RATE, "NODES 64k", "limit in bytes per second"),
-    RESET(Effect.RELAY, FaultUnit.NONE, "NODES", "connections are reset repeatedly"),
-    KILL(Effect.TERMINATE, FaultUnit.NONE, "NODES", "SIGKILL"),
-    POWER_LOSS(Effect.TERMINATE, FaultUnit.NONE, "NODES", "SIGKILL; unsynced writes are lost"),
-    RESTART(Effect.TERMINATE, FaultUnit.NONE, "NODES", "SIGKILL and immediate restart"),
-    PAUSE(Effect.SUSPEND, FaultUnit.NONE, "NODES", "SIGSTOP"),
-    STARVE(Effect.SUSPEND, FaultUnit.SHARE, "NODES 90%", "CPU throttled by this share"),
-    DISK_FULL(Effect.CONTROL_SOCKET, FaultUnit.NONE, "NODES", "every write fails"),
-    DISK_SLOW(Effect.CONTROL_SOCKET, FaultUnit.TIME, "NODES 200ms", "every sync takes longer"),
-    DISK_ERROR(Effect.CONTROL_SOCKET, FaultUnit.NONE, "NODES", "every sync fails"),
-    WIPE(Effect.DAMAGE, FaultUnit.NONE, "NODES", "killed; its data is deleted"),
-    FLIP_BYTE(Effect.DAMAGE, FaultUnit.NONE, "NODES", "killed; one WAL byte is corrupted"),
-    CUT_TAIL(Effect.DAMAGE, FaultUnit.NONE, "NODES", "killed; its WAL tail is lost"),
-    REMOVE_MEMBER(Effect.DAMAGE, FaultUnit.NONE, "NODES", "removed while it runs; rejoins as new"),
-    MOVE_LEADER(Effect.API, FaultUnit.NONE, "", "the leader hands over to another voter"),
-    CLOCK_OFFSET(Effect.CONTROL_SOCKET, FaultUnit.OFFSET, "NODES +10m", "its wall clock is off"),
+    PARTITION(define(Effect.DROP, "A / B", "no link between the groups")),
+    ISOLATE(define(Effect.DROP, "NODES", "no link to any other")),
+    HALVES(define(Effect.DROP, "", "the leader is in the smaller half")),
+    BRIDGE(define(Effect.DROP, "", "two halves, and one node in both")),
+    RING(define(Effect.DROP, "", "each of five sees another majority")),
+    FLAP(define(Effect.DROP, "NODES", "links go down and up in turn").with(Trait.PERIODIC)),
+    LOSS(
+            define(Effect.DROP, "NODES 20%", "packets are lost")
+                    .in(FaultUnit.SHARE)
+                    .onLinks(it -> LinkFaults.lossy(it.amount()))),
+    DELAY(
+            define(Effect.RELAY, "NODES 100ms", "added latency")
+                    .in(FaultUnit.TIME)
+                    .alsoCalled("latency")
+                    .needing(FaultRequirement.RELAY_OR_NETEM)
+                    .onLinks(it -> LinkFaults.slow(it.time(), it.jitter()))),
+    BANDWIDTH(
+            define(Effect.RELAY, "NODES 64k", "limit in bytes per second")
+                    .in(FaultUnit.RATE)
+                    .onLinks(it -> LinkFaults.throttled(it.amount()))),
+    RESET(
+            define(Effect.RELAY, "NODES", "connections are reset repeatedly")
+                    .alsoCalled("reset-peer")
+                    .with(Trait.PERIODIC)
+                    .onLinks(_ -> LinkFaults.NONE)),
+    KILL(
+            define(Effect.TERMINATE, "NODES", "SIGKILL")
+                    .with(Trait.ENDS_AT_START)
+                    .injectedBy(FaultActions.KILL)),
+    POWER_LOSS(
+            define(Effect.TERMINATE, "NODES", "SIGKILL; unsynced writes are lost")
+                    .with(Trait.ENDS_AT_START, Trait.IRREVERSIBLE)
+                    .needing(FaultRequirement.TURTLED)
+                    .injectedBy(FaultActions.CUT_POWER)),
+    RESTART(
+            define(Effect.TERMINATE, "NODES", "SIGKILL and immediate restart")
+                    .with(Trait.INSTANT)
+                    .injectedBy(FaultActions.KILL)),
+    PAUSE(define(Effect.SUSPEND, "NODES", "SIGSTOP").injectedBy(FaultActions.PAUSE)),
+    STARVE(
+            define(Effect.SUSPEND, "NODES 90%", "CPU throttled by this share")
+                    .in(FaultUnit.SHARE)
+                    .labelled("cpu-throttle")
+                    .with(Trait.MAINTAINED)),
+    DISK_FULL(
+            define(Effect.CONTROL_SOCKET, "NODES", "every write fails")
+                    .with(Trait.FATAL)
+                    .onNodes(_ -> new NodeFaults(true, false, 0, 0, 1))),
+    DISK_SLOW(
+            define(Effect.CONTROL_SOCKET, "NODES 200ms", "every sync takes longer")
+                    .in(FaultUnit.TIME)
+                    .onNodes(it -> new NodeFaults(false, false, (long) it, 0, 1))),
+    DISK_ERROR(
+            define(Effect.CONTROL_SOCKET, "NODES", "every sync fails")
+                    .with(Trait.FATAL)
+                    .onNodes(_ -> new NodeFaults(false, true, 0, 0, 1))),
+    WIPE(
+            define(Effect.DAMAGE, "NODES", "killed; its data is deleted")
+                    .with(Trait.ENDS_AT_START)
+                    .injectedBy(FaultActions.WIPE)),
+    FLIP_BYTE(
+            define(Effect.DAMAGE, "NODES", "killed; one WAL byte is corrupted")
+                    .labelled("corrupt-wal")
+                    .needing(FaultRequirement.LOCAL_FILES)
+                    .injectedBy(FaultActions.CORRUPT_WAL)),
+    CUT_TAIL(
+            define(Effect.DAMAGE, "NODES", "killed; its WAL tail is lost")
+                    .labelled("truncate-wal")
+                    .needing(FaultRequirement.LOCAL_FILES)
+                    .injectedBy(FaultActions.TRUNCATE_WAL)),
+    REMOVE_MEMBER(
+            define(Effect.DAMAGE, "NODES", "removed while it runs; rejoins as new")
+                    .injectedBy(FaultActions.REMOVE_MEMBER)),
+    MOVE_LEADER(
+            define(Effect.API, "", "the leader hands over to another voter")
+                    .with(Trait.INSTANT)
+                    .injectedBy(FaultActions.MOVE_LEADER)),
+    CLOCK_OFFSET(
+            define(Effect.CONTROL_SOCKET, "NODES +10m", "its wall clock is off")
+                    .in(FaultUnit.OFFSET)
+                    .onNodes(it -> new NodeFaults(false, false, 0, (long) it, 1))),
     CLOCK_JUMP(
-            Effect.CONTROL_SOCKET, FaultUnit.OFFSET, "NODES +1h", "its wall clock keeps jumping"),
+            define(Effect.CONTROL_SOCKET, "NODES +1h", "its wall clock keeps jumping")
+                    .in(FaultUnit.OFFSET)
+                    .labelled("clock-strobe")
+                    .with(Trait.PERIODIC)
+                    .onNodes(it -> new NodeFaults(false, false, 0, (long) it, 1))),
     CLOCK_DRIFT(
-            Effect.CONTROL_SOCKET,
-            FaultUnit.DRIFT,
-            "NODES +10%",
-            "all its clocks run fast or slow"),
-    DNS_WRONG(Effect.DNS, FaultUnit.NONE, "", "names resolve to a dead address"),
-    DNS_SLOW(Effect.DNS, FaultUnit.TIME, "2s", "responses are delayed"),
-    DNS_MISSING(Effect.DNS, FaultUnit.NONE, "", "queries are dropped");
+            define(Effect.CONTROL_SOCKET, "NODES +10%", "all its clocks run fast or slow")
+                    .in(FaultUnit.DRIFT)
+                    .onNodes(it -> new NodeFaults(false, false, 0, 0, 1 + it))),
+    DNS_WRONG(define(Effect.DNS, "", "names resolve to a dead address")),
+    DNS_SLOW(define(Effect.DNS, "2s", "responses are delayed").in(FaultUnit.TIME)),
+    DNS_MISSING(define(Effect.DNS, "", "queries are dropped"));
 
     /** The mechanism that implements a fault. */
     public enum Effect {
@@ -58,67 +123,88 @@ public enum FaultKind {
         DNS
     }
 
-    private final Effect effect;
-    private final FaultUnit unit;
-    private final String usage;
-    private final String description;
+    private final FaultDefinition definition;
 
-    FaultKind(Effect effect, FaultUnit unit, String usage, String description) {
-        this.effect = effect;
-        this.unit = unit;
-        this.usage = usage;
-        this.description = description;
+    FaultKind(FaultDefinition definition) {
+        this.definition = definition;
     }
 
     public Effect effect() {
-        return effect;
+        return definition.effect;
     }
 
     FaultUnit unit() {
-        return unit;
+        return definition.unit;
     }
 
     /** The syntax, including the default amount. */
     public String usage() {
-        return (label() + " " + usage).strip();
+        return (label() + " " + definition.usage).strip();
     }
 
     String defaultAmount() {
-        return unit == FaultUnit.NONE ? "" : usage.replace("NODES ", "");
+        return unit() == FaultUnit.NONE ? "" : definition.usage.replace("NODES ", "");
     }
 
     public String description() {
-        return description;
+        return definition.description;
+    }
+
+    public FaultRequirement requirement() {
+        return definition.requirement;
+    }
+
+    public FaultAction action() {
+        return definition.action;
+    }
+
+    LinkFaults linkFaults(Fault.Intensity intensity) {
+        return definition.onLinks.apply(intensity);
+    }
+
+    NodeFaults nodeFaults(double amount) {
+        return definition.onNodes.apply(amount);
     }
 
     boolean needsNodes() {
-        return this == PARTITION || usage.startsWith("NODES");
+        return this == PARTITION || definition.usage.startsWith("NODES");
     }
 
     public boolean isLinkFault() {
-        return effect == Effect.DROP || effect == Effect.RELAY;
+        return effect() == Effect.DROP || effect() == Effect.RELAY;
     }
 
     boolean isPeriodic() {
-        return this == FLAP || this == RESET || this == CLOCK_JUMP;
+        return has(Trait.PERIODIC);
     }
 
     /** Whether it is over as soon as it is injected. */
     public boolean isInstant() {
-        return this == RESTART || this == MOVE_LEADER;
+        return has(Trait.INSTANT);
+    }
+
+    /** Whether it is over once the user has started its nodes. */
+    public boolean endsAtStart() {
+        return has(Trait.ENDS_AT_START);
+    }
+
+    /** Whether it destroys data that healing does not bring back. */
+    public boolean isIrreversible() {
+        return effect() == Effect.DAMAGE || has(Trait.IRREVERSIBLE);
     }
 
     /** Whether the fault daemon has to maintain it. */
     public boolean needsDaemon() {
-        return isLinkFault() || effect == Effect.CONTROL_SOCKET || this == STARVE;
+        return isLinkFault() || effect() == Effect.CONTROL_SOCKET || has(Trait.MAINTAINED);
     }
 
     /** Whether it terminates its nodes' daemons, at once or at their next write. */
     public boolean isFatal() {
-        return effect == Effect.TERMINATE
-                || effect == Effect.DAMAGE
-                || this == DISK_FULL
-                || this == DISK_ERROR;
+        return effect() == Effect.TERMINATE || effect() == Effect.DAMAGE || has(Trait.FATAL);
+    }
+
+    private boolean has(Trait trait) {
+        return definition.traits.contains(trait);
     }
 
     @Override
@@ -128,23 +214,18 @@ public enum FaultKind {
 
     /** The name in help and manual. {@link #toString} is the name in JSON, and is accepted too. */
     public String label() {
-        return switch (this) {
-            case FLIP_BYTE -> "corrupt-wal";
-            case CUT_TAIL -> "truncate-wal";
-            case STARVE -> "cpu-throttle";
-            case CLOCK_JUMP -> "clock-strobe";
-            default -> toString();
-        };
+        return definition.label.orElse(toString());
     }
 
     /** The kind with this name or alias; throws {@link InvalidFaultException} if there is none. */
     public static FaultKind parse(String name) {
-        var aliases = new HashMap<>(Map.of("latency", DELAY, "reset-peer", RESET)); // Toxiproxy's
-        Stream.of(values()).forEach(it -> aliases.put(it.toString(), it));
-        var kind = aliases.get(name.toLowerCase(Locale.ROOT));
+        for (var kind : values()) {
+            if (kind.toString().equalsIgnoreCase(name)
+                    || kind.definition.alias.filter(name::equalsIgnoreCase).isPresent()) {
+                return kind;
+            }
+        }
         var labels = Stream.of(values()).map(FaultKind::label).toList();
-        return kind != null
-                ? kind
-                : values()[labels.indexOf(InvalidFaultException.oneOf("fault", name, labels))];
+        return values()[labels.indexOf(InvalidFaultException.oneOf("fault", name, labels))];
     }
 }

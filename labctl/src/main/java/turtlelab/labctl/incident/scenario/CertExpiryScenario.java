@@ -3,7 +3,7 @@ package turtlelab.labctl.incident.scenario;
 import java.util.List;
 import java.util.Optional;
 import turtlelab.labctl.cert.CertDefect;
-import turtlelab.labctl.fault.KillFault;
+import turtlelab.labctl.fault.action.KillFault;
 import turtlelab.labctl.incident.canary.ShopStore;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.action.LabCertificates;

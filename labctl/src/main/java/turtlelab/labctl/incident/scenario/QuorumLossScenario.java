@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.machine.MachineDriver;
-import turtlelab.labctl.fault.KillFault;
+import turtlelab.labctl.fault.action.KillFault;
 import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeNumbering;

@@ -5,8 +5,8 @@ import java.util.Optional;
 import turtlelab.common.text.AtomicFile;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.machine.UnitStartException;
-import turtlelab.labctl.fault.KillFault;
-import turtlelab.labctl.fault.PauseFault;
+import turtlelab.labctl.fault.action.KillFault;
+import turtlelab.labctl.fault.action.PauseFault;
 import turtlelab.labctl.incident.canary.SharedFile;
 
 /** The {@code amnesia} scenario: a follower restarts with an older copy of its disk. */

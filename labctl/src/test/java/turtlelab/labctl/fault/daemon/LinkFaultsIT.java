@@ -26,7 +26,7 @@ import turtlelab.drivers.Drivers;
 import turtlelab.drivers.local.PidFile;
 import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.FaultStore;
-import turtlelab.labctl.fault.KillFault;
+import turtlelab.labctl.fault.action.KillFault;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.render.ProgressReporter;
 

@@ -24,7 +24,7 @@ import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.ThoroughMode;
 import turtlelab.labctl.client.NodeClient;
-import turtlelab.labctl.fault.KillFault;
+import turtlelab.labctl.fault.action.KillFault;
 import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;

@@ -1,4 +1,4 @@
-package turtlelab.labctl.fault;
+package turtlelab.labctl.fault.action;
 
 import java.io.IOException;
 import turtlelab.common.labcontrol.LabSocket;

@@ -1,4 +1,4 @@
-package turtlelab.labctl.fault;
+package turtlelab.labctl.fault.action;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

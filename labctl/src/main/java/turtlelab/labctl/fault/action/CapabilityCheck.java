@@ -1,4 +1,4 @@
-package turtlelab.labctl.fault;
+package turtlelab.labctl.fault.action;
 
 import turtlelab.drivers.api.DriverCapability;
 import turtlelab.drivers.exec.LabException;
