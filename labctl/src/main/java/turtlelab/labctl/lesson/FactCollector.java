@@ -4,30 +4,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import turtlelab.classroom.incident.AttemptRecord;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.check.CheckKeyword;
 import turtlelab.classroom.lesson.check.LabFact;
-import turtlelab.common.client.MetricSample;
+import turtlelab.classroom.lesson.check.ObservedLab;
 import turtlelab.common.client.NodeStatus;
+import turtlelab.common.client.RangeQuery;
+import turtlelab.common.client.RemoteKeySpace;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.fault.model.EffectiveFaults;
 import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.relay.RelayLink;
-import turtlelab.labctl.incident.IncidentStore;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.kube.KubeControlPlane;
 import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.NodeHealth;
 import turtlelab.labctl.lab.status.NodeReport;
 
-/** A collector of the {@link LabFact}s that a lesson's clauses need, for one observation. */
+/** A collector of the {@link LabFact}s that every observation has. */
 final class FactCollector {
-    private static final Pattern SELECTOR = Pattern.compile("(\\w+)(?:\\{(\\w+)=\"(.*)\"})?");
 
     private final LiveLab lab;
     private final Lesson lesson;
@@ -56,11 +52,6 @@ final class FactCollector {
         }
         put(LabFact.PID.key(node.name()), process.map(NodeProcess::pid));
         put(LabFact.VERSION.key(node.name()), status.map(NodeStatus::version));
-        if (status.isPresent() && lesson.checks(CheckKeyword.METRIC)) {
-            var text = lab.client(node).metrics().toOptional().orElse("");
-            lesson.values(CheckKeyword.METRIC)
-                    .forEach(it -> put(LabFact.METRIC.key(node.name(), it), metric(text, it)));
-        }
     }
 
     void addSplit(LabStatus status) {
@@ -77,56 +68,25 @@ final class FactCollector {
                         });
     }
 
-    /** The rounded sum of the selected samples. */
-    private static Optional<Long> metric(String text, String selector) {
-        var parts = SELECTOR.matcher(selector).results().findFirst().orElseThrow();
-        return Optional.of(MetricSample.parse(text, parts.group(1)))
-                .filter(it -> !it.isEmpty())
-                .map(
-                        all ->
-                                Math.round(
-                                        all.stream()
-                                                .filter(
-                                                        it ->
-                                                                parts.group(2) == null
-                                                                        || it.label(parts.group(2))
-                                                                                .equals(
-                                                                                        parts.group(
-                                                                                                3)))
-                                                .mapToDouble(MetricSample::value)
-                                                .sum()));
-    }
-
-    /** Adds what this node stores, and returns the values of the lesson's keys. */
-    Map<String, String> addStore(NodeSpec node, NodeStatus status) {
-        var probe = new StoreProbe(lab, node);
-        facts.put(LabFact.REVISION.key(), String.valueOf(status.revision()));
-        facts.put(
-                LabFact.ALARM.key(),
-                status.isFull() ? "NOSPACE" : status.isCorrupt() ? "CORRUPT" : "none");
-        lesson.values(CheckKeyword.PREFIX)
-                .forEach(it -> put(LabFact.KEY_COUNT.key(it), probe.count(it)));
-        if (status.isLeader()) {
-            Stream.of(CheckKeyword.ALLOWED, CheckKeyword.DENIED)
-                    .flatMap(it -> lesson.values(it).stream())
-                    .distinct()
-                    .forEach(it -> facts.put(LabFact.ACCESS.key(it), probe.access(it)));
-            if (lesson.checks(CheckKeyword.LEASED)) {
-                put(LabFact.LEASE.key(), probe.longestLease());
-            }
-        }
+    /** Adds what the reader's source stores, and returns the values of the lesson's keys. */
+    Map<String, String> addStore(LiveLabReader reader) {
+        reader.source()
+                .flatMap(NodeReport::status)
+                .ifPresent(
+                        status -> {
+                            facts.put(LabFact.REVISION.key(), String.valueOf(status.revision()));
+                            facts.put(
+                                    LabFact.ALARM.key(),
+                                    status.isFull()
+                                            ? "NOSPACE"
+                                            : status.isCorrupt() ? "CORRUPT" : "none");
+                        });
         var values = new TreeMap<String, String>();
         for (var key : lesson.values(CheckKeyword.KEY)) {
-            var version = probe.get(key, 0);
-            version.ifPresent(it -> values.put(key, it.value()));
-            put(LabFact.MOD_REVISION.key(key), version.map(StoreProbe.Version::modRevision));
-            put(LabFact.LEASED.key(key), version.map(StoreProbe.Version::leased));
-            if (lesson.checks(CheckKeyword.PREVIOUS)) {
-                put(
-                        LabFact.PREVIOUS.key(key),
-                        version.flatMap(it -> probe.get(key, it.modRevision() - 1))
-                                .map(StoreProbe.Version::value));
-            }
+            var item = reader.read(RangeQuery.of(key)).flatMap(RemoteKeySpace.Items::first);
+            item.ifPresent(it -> values.put(key, ObservedLab.shorten(it.value())));
+            put(LabFact.MOD_REVISION.key(key), item.map(RemoteKeySpace.Item::modified));
+            put(LabFact.LEASED.key(key), item.map(it -> it.lease() != 0));
         }
         return values;
     }
@@ -150,41 +110,5 @@ final class FactCollector {
         }
         faults.nodes(FaultKind.DISK_SLOW::equals)
                 .forEach(it -> facts.put(LabFact.SLOW_DISK.key(it), "yes"));
-    }
-
-    /** Adds what lies outside the nodes: snapshots, certificates, Kubernetes and the incident. */
-    void addEnvironment() {
-        if (lesson.checks(CheckKeyword.SNAPSHOTS)) {
-            put(
-                    LabFact.SNAPSHOTS.key(),
-                    Optional.of(SnapshotCounter.count(new ProgressStore(lab.folder()).scratch())));
-        }
-        if (lesson.checks(CheckKeyword.CERTIFICATE_DAYS) && lab.lab().tls()) {
-            put(
-                    LabFact.CERTIFICATE_DAYS.key(),
-                    lab.lab().nodes().stream()
-                            .flatMap(it -> lab.certificates(it).inspect().stream())
-                            .map(it -> it.defect().isEmpty() ? it.daysLeft() : 0)
-                            .min(Long::compare));
-        }
-        if (lesson.checks(CheckKeyword.CONFIGMAP)) {
-            put(
-                    LabFact.CONFIG_MAPS.key(),
-                    new KubeControlPlane(lab).cachedConfigMaps().map(it -> String.join(" ", it)));
-        }
-        if (lesson.checks(CheckKeyword.INCIDENT)) {
-            var incidents = new IncidentStore(lab.folder());
-            boolean isRepaired =
-                    incidents
-                            .last()
-                            .filter(
-                                    it ->
-                                            it.state() == AttemptRecord.State.REPAIRED
-                                                    && it.lost() == 0)
-                            .isPresent();
-            facts.put(
-                    LabFact.INCIDENT.key(),
-                    incidents.isOpen() ? "open" : isRepaired ? "repaired" : "none");
-        }
     }
 }

@@ -51,17 +51,12 @@ record LabObserver(LiveLab lab, Lesson lesson) {
         InParallel.forEach(status.reports(), collector::addNode);
         collector.addSplit(status);
         var leader = status.leader().map(NodeReport::node);
-        var source =
-                status.leader()
-                        .or(
-                                () ->
-                                        status.reports().stream()
-                                                .filter(it -> it.status().isPresent())
-                                                .findFirst());
-        var keys = source.map(it -> collector.addStore(it.node(), it.status().orElseThrow()));
+        var reader = new LiveLabReader(lab, status);
+        var source = reader.source();
+        var keys = collector.addStore(reader);
         var faults = new FaultStore(lab.faultDaemon()).effective();
         collector.addFaults(faults);
-        collector.addEnvironment();
+        collector.facts().putAll(CheckKeyword.measureAll(reader, lesson::values));
         new RaftFactCollector(lab, lesson).addTo(collector.facts());
         return new ObservedLab(
                 status.reports().stream()
@@ -71,7 +66,7 @@ record LabObserver(LiveLab lab, Lesson lesson) {
                 source.map(it -> members(it.node())).orElse(List.of()),
                 lesson.checks(CheckKeyword.CLUSTERS) ? probe.countClusters(status) : 0,
                 faults.faults().stream().map(Fault::words).toList(),
-                keys.orElse(Map.of()),
+                keys,
                 leader.filter(_ -> measures).map(this::writeMillis).orElse(ObservedLab.NO_WRITE),
                 collector.facts());
     }
@@ -119,7 +114,7 @@ record LabObserver(LiveLab lab, Lesson lesson) {
     private long writeMillis(NodeSpec leader) {
         var client = lab.client(leader);
         long began = lab.time().nanos();
-        return client.put(StoreProbe.LATENCY_KEY, "how long does a write take?")
+        return client.put(LiveLabReader.LATENCY_KEY, "how long does a write take?")
                 .toOptional()
                 .map(_ -> lab.time().since(began).toMillis())
                 .orElse(ObservedLab.NO_WRITE);

@@ -64,7 +64,7 @@ record NodeLogReader(Path cursors) {
                             .filter(
                                     it ->
                                             !MONITORING.contains(it.method())
-                                                    && !StoreProbe.isOwn(it))
+                                                    && !LiveLabReader.isOwn(it))
                             .toList();
             return requests.subList(Math.max(0, requests.size() - MAX_REQUESTS), requests.size());
         }

@@ -1,71 +1,96 @@
 package turtlelab.classroom.lesson.check;
 
+import static turtlelab.classroom.lesson.check.CheckDefinition.argument;
+import static turtlelab.classroom.lesson.check.CheckDefinition.event;
+import static turtlelab.classroom.lesson.check.CheckDefinition.state;
+import static turtlelab.classroom.lesson.check.EventChecks.silently;
+
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The keywords of a check: those about the cluster first, then those about an event. */
+/** The table of lesson checks: for each keyword its syntax, probe, test and text. */
 public enum CheckKeyword {
-    LEADER(ClauseSyntax.LEADER),
-    TERM(ClauseSyntax.TERM),
-    MEMBERS(ClauseSyntax.AMOUNT),
-    VOTERS(ClauseSyntax.AMOUNT),
-    LEARNERS(ClauseSyntax.AMOUNT),
-    RUNNING(ClauseSyntax.AMOUNT),
-    HEALTHY(ClauseSyntax.AMOUNT),
-    CLUSTERS(ClauseSyntax.AMOUNT),
-    LOGS(ClauseSyntax.EQUAL),
-    FAULT(ClauseSyntax.TEXT),
-    FAULTS(ClauseSyntax.AMOUNT),
-    WHILE(ClauseSyntax.TEXT),
-    NODE(ClauseSyntax.NODE),
-    IS(ClauseSyntax.NODE_STATE),
-    KEY(ClauseSyntax.TEXT),
-    VALUE(ClauseSyntax.TEXT),
-    WRITE_MS(ClauseSyntax.AMOUNT),
+    LEADER(state(ClauseSyntax.LEADER, ClusterChecks::testLeader)),
+    TERM(state(ClauseSyntax.TERM, ClusterChecks::testTerm)),
+    MEMBERS(state(ClauseSyntax.AMOUNT, ClusterChecks.countMembers(_ -> true))),
+    VOTERS(state(ClauseSyntax.AMOUNT, ClusterChecks.countMembers(it -> !it.learner()))),
+    LEARNERS(state(ClauseSyntax.AMOUNT, ClusterChecks.countMembers(ObservedLab.Member::learner))),
+    RUNNING(state(ClauseSyntax.AMOUNT, ClusterChecks::testRunning)),
+    HEALTHY(state(ClauseSyntax.AMOUNT, ClusterChecks::testHealthy)),
+    CLUSTERS(state(ClauseSyntax.AMOUNT, ClusterChecks::testClusters)),
+    LOGS(state(ClauseSyntax.EQUAL, ClusterChecks::testLogs)),
+    FAULT(state(ClauseSyntax.TEXT, ClusterChecks::testFault)),
+    FAULTS(state(ClauseSyntax.AMOUNT, ClusterChecks::testFaults)),
+    WHILE(state(ClauseSyntax.TEXT, ClusterChecks::testFault)),
+    NODE(
+            state(ClauseSyntax.NODE, ClusterChecks::testNode)
+                    .beside("is", "term", "logged", "metric", "role", "entry", "held")),
+    IS(state(ClauseSyntax.NODE_STATE, ClusterChecks::testIs).beside("node")),
+    KEY(state(ClauseSyntax.TEXT, StoreChecks::testKey)),
+    VALUE(state(ClauseSyntax.TEXT, StoreChecks::testValue).beside("key")),
+    WRITE_MS(state(ClauseSyntax.AMOUNT, StoreChecks::testWriteTime)),
+    PREVIOUS(
+            state(ClauseSyntax.TEXT, StoreChecks::testPrevious)
+                    .measuredBy(StoreChecks::measurePrevious)
+                    .beside("key")),
+    LEASED(
+            state(ClauseSyntax.BOOLEAN, StoreChecks::testLeased)
+                    .measuredBy(StoreChecks::measureLeases)
+                    .beside("key")),
+    PREFIX(
+            state(ClauseSyntax.TEXT, StoreChecks::testPrefix)
+                    .measuredBy(StoreChecks::measurePrefixes)
+                    .beside("amount")),
+    REVISION(state(ClauseSyntax.AMOUNT, StoreChecks::testRevision)),
+    RESTARTED(state(ClauseSyntax.AMOUNT, ClusterChecks::testRestarted)),
+    CUT_LINKS(state(ClauseSyntax.AMOUNT, ClusterChecks::testCutLinks)),
+    SLOW_DISKS(state(ClauseSyntax.AMOUNT, ClusterChecks::testSlowDisks)),
+    VERSION(state(ClauseSyntax.TEXT, ClusterChecks::testVersion).beside("amount")),
+    METRIC(MetricCheck.DEFINITION),
+    AMOUNT(argument(ClauseSyntax.AMOUNT).beside("metric", "prefix", "version")),
+    ALARM(state(ClauseSyntax.ALARM, StoreChecks::testAlarm)),
+    ALLOWED(StoreChecks.access("allowed")),
+    DENIED(StoreChecks.access("denied")),
+    SNAPSHOTS(EnvironmentChecks.SNAPSHOTS),
+    CERTIFICATE_DAYS(EnvironmentChecks.CERTIFICATE_DAYS),
+    CONFIGMAP(EnvironmentChecks.CONFIGMAP),
+    INCIDENT(EnvironmentChecks.INCIDENT),
+    TIME(state(ClauseSyntax.TIME, (it, value) -> it.raft().time(value))),
+    ROLE(state(ClauseSyntax.ROLE, (it, value) -> it.raft().role(value)).beside("node")),
+    ENTRY(argument(ClauseSyntax.TEXT).beside("replicas", "committed")),
+    REPLICAS(state(ClauseSyntax.AMOUNT, (it, value) -> it.raft().replicas(value)).beside("entry")),
+    COMMITTED(
+            state(ClauseSyntax.AMOUNT, (it, value) -> it.raft().committed(value)).beside("entry")),
+    HELD(state(ClauseSyntax.MESSAGE_KIND, (it, value) -> it.raft().held(value))),
+    LOGGED(event(ClauseSyntax.TEXT, EventChecks::testLogged).beside("node")),
+    ANSWERED(event(ClauseSyntax.TEXT, EventChecks::testAnswered)),
+    REQUEST(event(ClauseSyntax.REQUEST, EventChecks::testRequest)),
+    RESULT(event(ClauseSyntax.OUTCOME, silently(EventChecks::hasResult)).beside("request")),
+    GUARD(event(ClauseSyntax.TEXT, silently(EventChecks::hasGuard)).beside("request")),
+    RAN(event(ClauseSyntax.TEXT, silently(EventChecks::hasRun))),
+    EXIT(
+            event(ClauseSyntax.AMOUNT, silently(EventChecks::hasExitCode))
+                    .beside("ran", "write", "read")),
+    SAID(event(ClauseSyntax.TEXT, silently(EventChecks::hasSaid)).beside("ran", "write", "read")),
+    WRITE(event(ClauseSyntax.OUTCOME, silently(EventChecks::hasWritten))),
+    READ(event(ClauseSyntax.TEXT, silently(EventChecks::hasRead))),
+    ANSWER(event(ClauseSyntax.TEXT, silently(EventChecks::hasReturned)).beside("read")),
+    SERIALIZABLE(
+            event(ClauseSyntax.BOOLEAN, silently(EventChecks::isSerializable))
+                    .beside("request", "read")),
+    AT(
+            event(ClauseSyntax.ENDPOINT, silently(EventChecks::wasAt))
+                    .beside("request", "ran", "write", "read"));
 
-    PREVIOUS(ClauseSyntax.TEXT),
-    LEASED(ClauseSyntax.BOOLEAN),
-    PREFIX(ClauseSyntax.TEXT),
-    REVISION(ClauseSyntax.AMOUNT),
-    RESTARTED(ClauseSyntax.AMOUNT),
-    CUT_LINKS(ClauseSyntax.AMOUNT),
-    SLOW_DISKS(ClauseSyntax.AMOUNT),
-    VERSION(ClauseSyntax.TEXT),
-    METRIC(ClauseSyntax.METRIC),
-    AMOUNT(ClauseSyntax.AMOUNT),
-    ALARM(ClauseSyntax.ALARM),
-    ALLOWED(ClauseSyntax.ACCESS),
-    DENIED(ClauseSyntax.ACCESS),
-    SNAPSHOTS(ClauseSyntax.AMOUNT),
-    CERTIFICATE_DAYS(ClauseSyntax.AMOUNT),
-    CONFIGMAP(ClauseSyntax.TEXT),
-    INCIDENT(ClauseSyntax.INCIDENT),
-    TIME(ClauseSyntax.TIME),
-    ROLE(ClauseSyntax.ROLE),
-    ENTRY(ClauseSyntax.TEXT),
-    REPLICAS(ClauseSyntax.AMOUNT),
-    COMMITTED(ClauseSyntax.AMOUNT),
-    HELD(ClauseSyntax.MESSAGE_KIND),
-    LOGGED(ClauseSyntax.TEXT),
-    ANSWERED(ClauseSyntax.TEXT),
-    REQUEST(ClauseSyntax.REQUEST),
-    RESULT(ClauseSyntax.OUTCOME),
-    GUARD(ClauseSyntax.TEXT),
-    RAN(ClauseSyntax.TEXT),
-    EXIT(ClauseSyntax.AMOUNT),
-    SAID(ClauseSyntax.TEXT),
-    WRITE(ClauseSyntax.OUTCOME),
-    READ(ClauseSyntax.TEXT),
-    ANSWER(ClauseSyntax.TEXT),
-    SERIALIZABLE(ClauseSyntax.BOOLEAN),
-    AT(ClauseSyntax.ENDPOINT);
+    private final CheckDefinition definition;
 
-    private final ClauseSyntax syntax;
-
-    CheckKeyword(ClauseSyntax syntax) {
-        this.syntax = syntax;
+    CheckKeyword(CheckDefinition definition) {
+        this.definition = definition;
     }
 
     /** Looks up a keyword by its spelling. */
@@ -75,31 +100,36 @@ public enum CheckKeyword {
 
     /** Returns the expected syntax if the value is invalid. */
     public Optional<String> validate(String value) {
-        return syntax.validate(value);
+        return definition.syntax().validate(value);
     }
 
     /** Whether it can hold only for an observation of an event, such as a request. */
     public boolean needsEvent() {
-        return compareTo(LOGGED) >= 0;
+        return definition.needsEvent();
     }
 
     /** Returns the keywords of which one must accompany it; empty if it can be used alone. */
     public List<CheckKeyword> companions() {
-        return switch (this) {
-            case ENTRY -> List.of(REPLICAS, COMMITTED);
-            case REPLICAS, COMMITTED -> List.of(ENTRY);
-            case IS, LOGGED, ROLE -> List.of(NODE);
-            case NODE -> List.of(IS, TERM, LOGGED, METRIC, ROLE, ENTRY, HELD);
-            case VALUE, PREVIOUS, LEASED -> List.of(KEY);
-            case METRIC, PREFIX, VERSION -> List.of(AMOUNT);
-            case AMOUNT -> List.of(METRIC, PREFIX, VERSION);
-            case RESULT, GUARD -> List.of(REQUEST);
-            case EXIT, SAID -> List.of(RAN, WRITE, READ);
-            case AT -> List.of(REQUEST, RAN, WRITE, READ);
-            case ANSWER -> List.of(READ);
-            case SERIALIZABLE -> List.of(REQUEST, READ);
-            default -> List.of();
-        };
+        return definition.companions().stream().map(it -> parse(it).orElseThrow()).toList();
+    }
+
+    /** Runs the probes of the keywords for which a lesson has values, and returns their facts. */
+    public static Map<String, String> measureAll(
+            LabReader lab, Function<CheckKeyword, List<String>> values) {
+        var facts = new TreeMap<String, String>();
+        for (var keyword : values()) {
+            if (!values.apply(keyword).isEmpty()) {
+                keyword.definition
+                        .probe()
+                        .measure(lab, values)
+                        .forEach((key, it) -> facts.put(key, it.toString()));
+            }
+        }
+        return facts;
+    }
+
+    CheckResult test(CheckContext context, String value) {
+        return definition.test().apply(context, value);
     }
 
     @Override

@@ -60,17 +60,6 @@ enum ClauseSyntax {
         return value.matches(pattern) ? Optional.empty() : Optional.of(description);
     }
 
-    /** Whether the number satisfies the amount expression. */
-    static boolean fits(String amount, long number) {
-        long named = amount.equals("none") ? 0 : Long.parseLong(amount.replaceAll("[^0-9]", ""));
-        return switch (amount.replaceAll("[0-9]", "")) {
-            case "at least " -> number >= named;
-            case "at most " -> number <= named;
-            case NOT -> number != named;
-            default -> number == named;
-        };
-    }
-
     /** Tests the value, negating the result if it begins with {@code not}. */
     static boolean orNot(String value, Predicate<String> test) {
         return value.startsWith(NOT) ? !test.test(value.substring(NOT.length())) : test.test(value);

@@ -1,5 +1,6 @@
 package turtlelab.classroom.lesson.check;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -18,9 +19,8 @@ public record Clauses(Map<CheckKeyword, String> values) {
      */
     public boolean hold(
             LessonObservation observation, ObservedLab base, LessonPlaceholders placeholders) {
-        var evaluator = new ConditionEvaluator(this, observation, base, placeholders);
-        return values.entrySet().stream()
-                .allMatch(it -> evaluator.holds(it.getKey(), placeholders.expand(it.getValue())));
+        var context = new CheckContext(this, List.of(observation), base, placeholders);
+        return values.keySet().stream().allMatch(it -> context.test(it).holds());
     }
 
     @Override

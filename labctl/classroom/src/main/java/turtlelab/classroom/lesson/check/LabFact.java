@@ -1,5 +1,8 @@
 package turtlelab.classroom.lesson.check;
 
+import java.util.Map;
+import java.util.Optional;
+
 /** A kind of measurement in {@link ObservedLab#facts}. One that could not be taken is absent. */
 public enum LabFact {
     /** By node. */
@@ -63,5 +66,10 @@ public enum LabFact {
     /** The key of this fact about these subjects. */
     public String key(String... subjects) {
         return storedName + ":" + String.join(" ", subjects);
+    }
+
+    /** This fact of the whole lab; nothing if it could not be measured. */
+    Map<String, ?> of(Optional<?> value) {
+        return value.isPresent() ? Map.of(key(), value.get()) : Map.of();
     }
 }

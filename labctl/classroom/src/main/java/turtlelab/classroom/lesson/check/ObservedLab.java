@@ -28,6 +28,7 @@ public record ObservedLab(
         long writeMillis,
         Map<String, String> facts) {
     public static final long NO_WRITE = -1;
+    private static final int MAX_VALUE = 1000;
 
     /** The state when no lab exists. */
     public static final ObservedLab NOTHING =
@@ -61,6 +62,11 @@ public record ObservedLab(
 
     /** A member of the cluster; one that never ran has the name of its node. */
     public record Member(String id, String name, boolean learner) {}
+
+    /** As much of a key's value as is kept in a history. */
+    public static String shorten(String value) {
+        return value.substring(0, Math.min(value.length(), MAX_VALUE));
+    }
 
     public Optional<Node> node(String name) {
         return nodes.stream().filter(it -> it.name().equals(name)).findFirst();

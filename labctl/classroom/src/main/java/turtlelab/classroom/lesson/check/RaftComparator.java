@@ -10,21 +10,25 @@ import java.util.stream.Stream;
  * clause holds while one of these does not report.
  */
 record RaftComparator(Clauses clauses, ObservedLab lab) {
-    FactComparator.Comparison role(String wanted) {
+    CheckResult time(String wanted) {
+        return CheckResult.ofFact("time", lab.fact(LabFact.TIME), wanted::equals);
+    }
+
+    CheckResult role(String wanted) {
         var node = clauses.get(CheckKeyword.NODE).orElse("");
         var role = lab.fact(LabFact.ROLE, node).orElse("");
         return result(ClauseSyntax.orNot(wanted, role::equals), node + " is a " + role);
     }
 
-    FactComparator.Comparison replicas(String amount) {
+    CheckResult replicas(String amount) {
         return count("is in the log of", it -> entryIndex(it).isPresent(), amount);
     }
 
-    FactComparator.Comparison committed(String amount) {
+    CheckResult committed(String amount) {
         return count("is committed at", this::hasCommitted, amount);
     }
 
-    FactComparator.Comparison held(String kind) {
+    CheckResult held(String kind) {
         var kinds =
                 nodes().stream()
                         .flatMap(it -> lab.fact(LabFact.HELD, it).stream())
@@ -34,18 +38,18 @@ record RaftComparator(Clauses clauses, ObservedLab lab) {
         var from = clauses.get(CheckKeyword.NODE).map(" from "::concat).orElse("");
         return result(
                 ClauseSyntax.orNot(kind, kinds::contains),
-                "held messages" + from + ": " + FactComparator.list(kinds));
+                "held messages" + from + ": " + CheckResult.list(kinds));
     }
 
-    private FactComparator.Comparison count(String phrase, Predicate<String> which, String amount) {
+    private CheckResult count(String phrase, Predicate<String> which, String amount) {
         var all = lab.names(it -> which.test(it.name()));
         return result(
-                ClauseSyntax.fits(amount, nodes().stream().filter(which).count()),
+                Amount.parse(amount).matches(nodes().stream().filter(which).count()),
                 "%s %s %s"
                         .formatted(
-                                ObservationDescriber.quote(key()),
+                                CheckResult.quote(key()),
                                 phrase,
-                                all.isEmpty() ? "no running node" : FactComparator.list(all)));
+                                all.isEmpty() ? "no running node" : CheckResult.list(all)));
     }
 
     private boolean hasCommitted(String node) {
@@ -67,11 +71,10 @@ record RaftComparator(Clauses clauses, ObservedLab lab) {
                 .orElse(lab.names(ObservedLab.Node::runs));
     }
 
-    private FactComparator.Comparison result(boolean holds, String observed) {
+    private CheckResult result(boolean holds, String observed) {
         var silent = nodes().stream().filter(it -> lab.fact(LabFact.ROLE, it).isEmpty()).toList();
         return silent.isEmpty()
-                ? new FactComparator.Comparison(holds && !nodes().isEmpty(), observed)
-                : new FactComparator.Comparison(
-                        false, "no Raft state from " + FactComparator.list(silent));
+                ? new CheckResult(holds && !nodes().isEmpty(), observed)
+                : new CheckResult(false, "no Raft state from " + CheckResult.list(silent));
     }
 }

@@ -44,7 +44,18 @@ public record StepHistory(List<LessonObservation> observations, LessonPlaceholde
 
     /** What was observed in place of these clauses; may be empty. */
     public String describe(Clauses clauses) {
-        return new ObservationDescriber(this, clauses).describe();
+        var context =
+                new CheckContext(
+                        clauses, observations, observations.getFirst().scene(), placeholders);
+        var phrases =
+                clauses.values().keySet().stream()
+                        .sorted()
+                        .map(context::test)
+                        .filter(it -> !it.holds() && !it.observed().isEmpty())
+                        .map(CheckResult::observed)
+                        .distinct()
+                        .toList();
+        return phrases.isEmpty() ? "" : "Observed: " + String.join("; ", phrases) + ".";
     }
 
     /** Whether the clauses are true now. */

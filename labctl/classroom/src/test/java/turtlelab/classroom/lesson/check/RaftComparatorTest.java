@@ -44,7 +44,7 @@ class RaftComparatorTest {
         assertThat(at().replicas("2").holds()).isTrue();
         assertThat(at().committed("1").holds()).isTrue();
         assertThat(at("turtle2").committed("1"))
-                .isEqualTo(new FactComparator.Comparison(false, "k is committed at turtle1"));
+                .isEqualTo(new CheckResult(false, "k is committed at turtle1"));
     }
 
     @Test

@@ -1,0 +1,44 @@
+package turtlelab.classroom.lesson.check;
+
+import java.util.List;
+import java.util.Optional;
+import turtlelab.common.client.GatewayCluster;
+import turtlelab.common.client.RangeQuery;
+import turtlelab.common.client.RemoteKeySpace;
+
+/**
+ * The access to a running lab that the probes of checks have. A result is empty if a request fails.
+ */
+public interface LabReader {
+
+    /** The nodes that respond. */
+    List<String> nodes();
+
+    /** The leader's name, if there is one. */
+    Optional<String> leader();
+
+    /** An etcd client of one node. */
+    GatewayCluster client(String node);
+
+    /** A node's metrics, as Prometheus text. */
+    Optional<String> metrics(String node);
+
+    /** Reads without a quorum, in a way that is not taken for the learner's request. */
+    Optional<RemoteKeySpace.Items> read(RangeQuery query);
+
+    /**
+     * {@code allowed}, {@code denied} or {@code failed}, for {@code USER:PASSWORD read|write KEY}.
+     */
+    String tryAccess(String node, String access);
+
+    long countSnapshots();
+
+    /** The days left on the node certificate that expires first; 0 if one is invalid. */
+    Optional<Long> certificateDays();
+
+    /** The config maps in kube-apiserver's watch cache. */
+    Optional<List<String>> configMaps();
+
+    /** {@code none}, {@code open} or {@code repaired}. */
+    String incidentState();
+}
