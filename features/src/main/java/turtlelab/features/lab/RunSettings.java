@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
-import turtlelab.labctl.cli.support.CliSession;
 import turtlelab.labctl.lab.Lab;
+import turtlelab.labctl.provider.CliSession;
 
 /**
  * The settings of all scenarios in this JVM. They are global because Cucumber creates the steps.

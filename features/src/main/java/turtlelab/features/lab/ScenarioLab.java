@@ -15,7 +15,6 @@ import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.client.RemoteMember;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.base.Skip;
-import turtlelab.labctl.cli.support.ClientVariables;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.action.PauseFault;
@@ -30,6 +29,7 @@ import turtlelab.labctl.lab.action.RestoreAction;
 import turtlelab.labctl.lab.action.StartAction;
 import turtlelab.labctl.lab.action.StopAction;
 import turtlelab.labctl.lab.action.UpAction;
+import turtlelab.labctl.provider.ClientVariables;
 import turtlelab.labctl.render.ProgressReporter;
 
 /** A lab of real daemons that scenarios may break. Used by one thread at a time. */

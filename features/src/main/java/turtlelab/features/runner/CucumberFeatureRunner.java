@@ -13,12 +13,12 @@ import turtlelab.features.lab.RunSettings;
 import turtlelab.features.lab.RunningSite;
 import turtlelab.features.lab.TemporarySite;
 import turtlelab.features.steps.ScenarioHooks;
-import turtlelab.labctl.cli.support.CliSession;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.test.FeatureRunner;
 import turtlelab.labctl.cli.test.TestPlan;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.provider.CliSession;
 
 /** A runner that checks features with a dry run, runs them, and writes the reports. */
 public final class CucumberFeatureRunner implements FeatureRunner {

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
-import turtlelab.labctl.cli.support.CliSession;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.lab.CommandLog;
 import turtlelab.labctl.lab.Lab;
@@ -15,6 +14,7 @@ import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lesson.CommandCapture;
+import turtlelab.labctl.provider.CliSession;
 
 /** A wrapper that runs a command, and records it if a lesson or an incident needs that. */
 final class CommandRecorder {

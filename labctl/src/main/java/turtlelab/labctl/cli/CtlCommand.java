@@ -15,13 +15,13 @@ import turtlelab.common.tls.TlsFiles;
 import turtlelab.etcdctl.context.CtlContext;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.cli.membership.QuorumAddGuard;
-import turtlelab.labctl.cli.support.CliSession;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lab.FaultDaemonProcess;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Ports;
+import turtlelab.labctl.provider.CliSession;
 
 /**
  * The help entry and defaults of {@code labctl ctl}; {@link Labctl} passes its arguments on

@@ -6,9 +6,9 @@ import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.IDefaultValueProvider;
 import picocli.CommandLine.Model.OptionSpec;
-import turtlelab.labctl.cli.support.CliSession;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lab.Seat;
+import turtlelab.labctl.provider.CliSession;
 
 /**
  * A command line with {@code --seat} extracted. The seat is parsed first, since it changes the

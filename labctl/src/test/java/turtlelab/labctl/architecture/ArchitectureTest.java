@@ -18,6 +18,7 @@ class ArchitectureTest implements LayeringRules {
                     List.of("slowmotion"),
                     List.of("bench", "check", "compare", "doctor", "install", "quorum"),
                     List.of("dns", "discovery", "join", "auto"),
+                    List.of("provider"),
                     List.of("fault"),
                     List.of("lab"),
                     List.of("client", "cert"),

@@ -6,10 +6,10 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import turtlelab.labctl.cli.support.ClientVariables;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.lab.action.LabCertificates;
+import turtlelab.labctl.provider.ClientVariables;
 
 /** {@code labctl certs env}. */
 @Command(

@@ -5,10 +5,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
-import turtlelab.labctl.cli.support.CliSession;
 import turtlelab.labctl.compare.ComparisonReport;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.action.TemporaryLab;
+import turtlelab.labctl.provider.CliSession;
 import turtlelab.labctl.render.ProgressReporter;
 
 /** The options shared by all comparisons. */

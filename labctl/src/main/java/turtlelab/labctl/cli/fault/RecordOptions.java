@@ -24,11 +24,11 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.labctl.check.CheckRun;
 import turtlelab.labctl.check.CheckTarget;
-import turtlelab.labctl.cli.support.ClientVariables;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.LabctlVersion;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.fault.schedule.FaultScript;
+import turtlelab.labctl.provider.ClientVariables;
 
 /** The recording options of {@code labctl check}, and the code that runs the recording. */
 final class RecordOptions {

@@ -9,12 +9,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import turtlelab.common.base.StdStreams;
-import turtlelab.labctl.cli.support.CliSession;
 import turtlelab.labctl.cli.support.CommandInvoker;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.incident.scenario.LabctlInvoker;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.Seat;
+import turtlelab.labctl.provider.CliSession;
 import turtlelab.labctl.render.Terminal;
 
 /** A runner of labctl commands on one lab, which ignores variables that point to other clusters. */

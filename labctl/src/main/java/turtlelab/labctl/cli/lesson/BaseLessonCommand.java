@@ -24,7 +24,6 @@ import turtlelab.common.base.Spelling;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.local.LocalDriver;
 import turtlelab.drivers.vagrant.VagrantDriver;
-import turtlelab.labctl.cli.support.CliSession;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
@@ -34,6 +33,7 @@ import turtlelab.labctl.lesson.LessonController;
 import turtlelab.labctl.lesson.LessonSession;
 import turtlelab.labctl.lesson.LessonTarget;
 import turtlelab.labctl.lesson.ProgressStore;
+import turtlelab.labctl.provider.CliSession;
 
 /** The base class of the {@code labctl lesson} commands. */
 abstract class BaseLessonCommand implements Callable<Integer> {

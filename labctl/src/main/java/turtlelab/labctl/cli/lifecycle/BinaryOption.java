@@ -4,11 +4,11 @@ import java.util.List;
 import picocli.CommandLine.Option;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.cli.support.CliSession;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.provider.CliSession;
 
 /** The option that chooses a real etcd program. */
 final class BinaryOption {

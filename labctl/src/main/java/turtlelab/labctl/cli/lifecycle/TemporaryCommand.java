@@ -9,7 +9,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.common.base.Json;
-import turtlelab.labctl.cli.support.ClientVariables;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.NodeCountOption;
@@ -17,6 +16,7 @@ import turtlelab.labctl.cli.support.TimeoutOption;
 import turtlelab.labctl.lab.RelayMode;
 import turtlelab.labctl.lab.action.TemporaryLab;
 import turtlelab.labctl.lab.action.UpAction;
+import turtlelab.labctl.provider.ClientVariables;
 
 /** {@code labctl temporary}. */
 @Command(

@@ -11,7 +11,6 @@ import picocli.CommandLine.Parameters;
 import turtlelab.common.tls.CertificateIssuer;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cert.CertSubject;
-import turtlelab.labctl.cli.support.ClientVariables;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.FaultPrinter;
 import turtlelab.labctl.cli.support.LabOptions;
@@ -27,6 +26,7 @@ import turtlelab.labctl.lab.action.RestoreAction;
 import turtlelab.labctl.lab.action.UpAction;
 import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.provider.ClientVariables;
 
 /** {@code labctl up}. */
 @Command(

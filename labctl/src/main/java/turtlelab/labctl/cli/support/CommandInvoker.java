@@ -1,6 +1,7 @@
 package turtlelab.labctl.cli.support;
 
 import java.util.List;
+import turtlelab.labctl.provider.CliSession;
 
 /** An in-process runner of labctl commands, for commands that run others. No shell is involved. */
 public interface CommandInvoker {

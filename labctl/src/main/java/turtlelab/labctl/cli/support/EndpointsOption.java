@@ -9,6 +9,7 @@ import turtlelab.common.client.ClientConfig;
 import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.tls.Tls;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.provider.ClientVariables;
 
 /** The option that selects a cluster by the client URLs of some members. */
 public final class EndpointsOption {

@@ -20,6 +20,8 @@ import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Seat;
+import turtlelab.labctl.provider.CliSession;
+import turtlelab.labctl.provider.LabLocation;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**

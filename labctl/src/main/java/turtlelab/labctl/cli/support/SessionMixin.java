@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
+import turtlelab.labctl.provider.CliSession;
 
 /** A mixin that provides the session and its output to commands that need no lab. */
 @Command

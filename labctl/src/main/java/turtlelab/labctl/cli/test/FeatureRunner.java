@@ -2,7 +2,7 @@ package turtlelab.labctl.cli.test;
 
 import java.io.IOException;
 import java.io.PrintStream;
-import turtlelab.labctl.cli.support.CliSession;
+import turtlelab.labctl.provider.CliSession;
 
 /**
  * A service that runs Gherkin features. Its implementation is not in labctl's jar, because Cucumber

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 import turtlelab.drivers.api.HostTools;
-import turtlelab.labctl.cli.support.CliSession;
+import turtlelab.labctl.provider.CliSession;
 
 /**
  * An opener of pages in the user's browser. The URL is passed in a file that only the user can

@@ -18,7 +18,7 @@ import turtlelab.classroom.event.TimedEvent;
 import turtlelab.classroom.journal.EventJournal;
 import turtlelab.classroom.state.ViewTable;
 import turtlelab.common.text.Printable;
-import turtlelab.labctl.cli.support.CliSession;
+import turtlelab.labctl.provider.CliSession;
 import turtlelab.labctl.render.Terminal;
 import turtlelab.labctl.render.TerminalTable;
 

@@ -1,4 +1,4 @@
-package turtlelab.labctl.cli.support;
+package turtlelab.labctl.provider;
 
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,4 +1,4 @@
-package turtlelab.labctl.cli.support;
+package turtlelab.labctl.provider;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,4 +1,4 @@
-package turtlelab.labctl.cli.support;
+package turtlelab.labctl.provider;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,10 +18,10 @@ import turtlelab.labctl.lab.Seat;
  *
  * @param isNamed whether the user specified this exact file
  */
-record LabLocation(Path file, boolean isNamed, Optional<Seat> seat) {
+public record LabLocation(Path file, boolean isNamed, Optional<Seat> seat) {
 
     /** The location of the given file or folder, or else the session's default. */
-    static LabLocation of(@Nullable Path named, CliSession session) {
+    public static LabLocation of(@Nullable Path named, CliSession session) {
         if (named == null) {
             return new LabLocation(session.labFile(), false, session.seat());
         }
@@ -30,24 +30,24 @@ record LabLocation(Path file, boolean isNamed, Optional<Seat> seat) {
                 : new LabLocation(named, true, session.seat());
     }
 
-    boolean hasFile() {
+    public boolean hasFile() {
         return LabFile.exists(file);
     }
 
-    LabFolder folder() {
+    public LabFolder folder() {
         return LabFolder.beside(file, seat);
     }
 
     /**
      * The machines from `vagrant up`. The Vagrantfile reads lab.yaml and does not support seats.
      */
-    Optional<VagrantFolder> machines() {
+    public Optional<VagrantFolder> machines() {
         return Optional.of(new VagrantFolder(file.toAbsolutePath().resolveSibling("")))
                 .filter(it -> seat.isEmpty() && file.endsWith(LabFile.NAME) && it.hasLab());
     }
 
     /** The seats that have a lab beside this file. */
-    List<Seat> seats() {
+    public List<Seat> seats() {
         return IntStream.rangeClosed(1, Seat.LAST)
                 .mapToObj(Seat::new)
                 .filter(it -> LabFolder.beside(file, Optional.of(it)).isRecorded())
@@ -59,7 +59,7 @@ record LabLocation(Path file, boolean isNamed, Optional<Seat> seat) {
      *
      * @throws LabException if the file is unreadable or misnamed
      */
-    Lab lab() {
+    public Lab lab() {
         if (isNamed || hasFile()) {
             return LabFile.read(file);
         }

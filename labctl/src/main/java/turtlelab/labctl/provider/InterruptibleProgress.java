@@ -1,4 +1,4 @@
-package turtlelab.labctl.cli.support;
+package turtlelab.labctl.provider;
 
 import turtlelab.drivers.exec.CtrlCHandler;
 import turtlelab.labctl.render.ProgressReporter;

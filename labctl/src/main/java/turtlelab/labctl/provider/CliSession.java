@@ -1,4 +1,4 @@
-package turtlelab.labctl.cli.support;
+package turtlelab.labctl.provider;
 
 import java.nio.file.Path;
 import java.util.HashMap;
