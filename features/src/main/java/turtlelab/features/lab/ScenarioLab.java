@@ -16,7 +16,6 @@ import turtlelab.common.client.RemoteMember;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.base.Skip;
 import turtlelab.labctl.client.NodeClient;
-import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.action.PauseFault;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.fault.model.FaultSpec;
@@ -24,12 +23,10 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeNumbering;
 import turtlelab.labctl.lab.RelayMode;
 import turtlelab.labctl.lab.Signal;
-import turtlelab.labctl.lab.action.DownAction;
 import turtlelab.labctl.lab.action.RestoreAction;
-import turtlelab.labctl.lab.action.StartAction;
-import turtlelab.labctl.lab.action.StopAction;
-import turtlelab.labctl.lab.action.UpAction;
+import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.provider.ClientVariables;
+import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ProgressReporter;
 
 /** A lab of real daemons that scenarios may break. Used by one thread at a time. */
@@ -42,7 +39,7 @@ public final class ScenarioLab {
     private final Map<String, NodeSpec> planned = new LinkedHashMap<>();
 
     private LiveLab live;
-    private FaultInjector faults;
+    private LabProvider provider;
     private Optional<Shape> shape;
     private FaultTimeline timeline = new FaultTimeline();
     private Optional<KeyBackup> backup = Optional.empty();
@@ -59,7 +56,7 @@ public final class ScenarioLab {
     ScenarioLab(LabSite site) {
         this.site = site;
         this.live = site.live();
-        this.faults = new FaultInjector(live, ProgressReporter.silent());
+        this.provider = new LabProvider(live, ProgressReporter.silent(), HEALTHY_WITHIN);
         this.shape = Optional.of(new Shape(live.lab().nodes().size(), false));
     }
 
@@ -98,7 +95,7 @@ public final class ScenarioLab {
     public void logInAs(String user, String password) {
         var host = new LiveLab.HostContext(live.programs(), live.time(), user + ":" + password);
         live = new LiveLab(live.lab(), live.folder(), live.driver(), host);
-        faults = new FaultInjector(live, ProgressReporter.silent());
+        provider = new LabProvider(live, ProgressReporter.silent(), HEALTHY_WITHIN);
     }
 
     public List<NodeSpec> turtles() {
@@ -170,7 +167,7 @@ public final class ScenarioLab {
 
     /** Injects a fault, also one that breaks the quorum. */
     public Fault inject(FaultSpec spec) throws InterruptedException {
-        var fault = faults.add(spec, true);
+        var fault = provider.inject(spec, true);
         timeline.add("injected: %s, %s".formatted(fault.words(), fault.remaining(fault.since())));
         return fault;
     }
@@ -179,9 +176,9 @@ public final class ScenarioLab {
     public void heal() throws InterruptedException {
         timeline.add("healing");
         if (site.isDisposable()) {
-            faults.heal(_ -> true);
+            provider.heal(_ -> true);
         } else {
-            faults.healOwn();
+            provider.healOwn();
         }
         for (var turtle : turtles()) {
             new PauseFault(live, turtle).heal();
@@ -190,22 +187,26 @@ public final class ScenarioLab {
         timeline.add("healed");
     }
 
+    public LabStatus probe() throws InterruptedException {
+        return provider.probe();
+    }
+
     /** Starts those of these nodes that are down, and waits until they are healthy. */
     public void start(List<NodeSpec> nodes) throws InterruptedException {
-        new StartAction(live, ProgressReporter.silent(), HEALTHY_WITHIN).run(nodes);
+        provider.start(nodes);
     }
 
     /** Stops these nodes gracefully. */
     public void stop(List<NodeSpec> nodes) throws InterruptedException {
-        new StopAction(live, ProgressReporter.silent(), HEALTHY_WITHIN).run(nodes);
+        provider.stop(nodes);
     }
 
     /** Replaces the cluster by a new one on the same addresses, with the data of a snapshot. */
     public void restoreFrom(Path snapshot) throws InterruptedException {
         InParallel.forEach(turtles(), node -> live.signal(node, Signal.KILL));
-        new DownAction(live, ProgressReporter.silent(), HEALTHY_WITHIN).run();
+        provider.destroy();
         new RestoreAction(live, ProgressReporter.silent()).from(snapshot, 0);
-        new UpAction(live, ProgressReporter.silent(), HEALTHY_WITHIN).run(RelayMode.PEERS);
+        provider.create(RelayMode.PEERS);
         timeline.add("restored from " + snapshot.getFileName());
     }
 

@@ -4,7 +4,7 @@ import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.RelayMode;
 import turtlelab.labctl.lab.action.TemporaryLab;
-import turtlelab.labctl.lab.action.UpAction;
+import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ProgressReporter;
 
 /** A site on free addresses, in a temporary folder. */
@@ -22,8 +22,8 @@ public final class TemporarySite implements LabSite {
 
     @Override
     public void start() throws InterruptedException {
-        new UpAction(live(), ProgressReporter.silent(), ScenarioLab.HEALTHY_WITHIN)
-                .run(RelayMode.PEERS);
+        new LabProvider(live(), ProgressReporter.silent(), ScenarioLab.HEALTHY_WITHIN)
+                .create(RelayMode.PEERS);
     }
 
     @Override

@@ -30,7 +30,7 @@ public final class TheHealth {
     }
 
     private static List<String> problems(Actor actor) {
-        var status = Waits.get(new ClusterProbe(RunTheLab.as(actor).lab().live())::probe);
+        var status = Waits.get(RunTheLab.as(actor).lab()::probe);
         var problems = new ArrayList<String>();
         status.split().ifPresent(it -> problems.add(it.toString()));
         for (var report : status.reports()) {

@@ -10,7 +10,7 @@ import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.dns.DnsRegistration;
 import turtlelab.labctl.incident.IncidentStore;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.action.DownAction;
+import turtlelab.labctl.provider.LabProvider;
 
 /** {@code labctl down}. */
 @Command(
@@ -62,7 +62,7 @@ public final class DownCommand implements Callable<Integer> {
         var session = options.session();
         try (var progress = session.progress(INTERRUPT_HINT)) {
             DnsRegistration.of(lab).ifPresent(it -> it.unpublish(lab, progress));
-            new DownAction(lab, progress, Duration.ofSeconds(seconds)).run();
+            new LabProvider(lab, progress, Duration.ofSeconds(seconds)).destroy();
         }
     }
 }

@@ -12,11 +12,10 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.support.SetOptions;
 import turtlelab.labctl.lab.LabEngine;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.action.StartAction;
-import turtlelab.labctl.lab.action.StopAction;
 import turtlelab.labctl.lab.preflight.LabPreflight;
 import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.NodeReport;
+import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ProgressReporter;
 
 /** {@code labctl restart}. */
@@ -64,10 +63,10 @@ public final class RestartCommand extends NodeLifecycleCommand {
             if (set.isGiven() || binary.isGiven()) {
                 lab.reconfigure(next);
             }
-            new StopAction(lab, progress, limit).run(batch);
-            new StartAction(lab, progress, limit).run(batch);
+            var provider = new LabProvider(lab, progress, limit);
+            provider.stop(batch);
+            provider.start(batch);
         }
-        new ClusterProbe(lab).probeRoles().requireOneCluster();
     }
 
     private void check(LabEngine engine, List<NodeSpec> nodes, ProgressReporter progress) {

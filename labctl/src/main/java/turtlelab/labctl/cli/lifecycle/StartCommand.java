@@ -9,9 +9,7 @@ import picocli.CommandLine.Option;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.action.DataSwapAction;
-import turtlelab.labctl.lab.action.ForceNewCluster;
-import turtlelab.labctl.lab.action.StartAction;
-import turtlelab.labctl.lab.status.ClusterProbe;
+import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ProgressReporter;
 
 /** {@code labctl start}. */
@@ -49,12 +47,12 @@ public final class StartCommand extends NodeLifecycleCommand {
         if (dataFrom != null) {
             new DataSwapAction(lab, progress).run(nodes, session().folder().resolve(dataFrom));
         }
+        var provider = new LabProvider(lab, progress, limit);
         if (forceNewCluster) {
-            new ForceNewCluster(lab, progress, limit).run(nodes);
+            provider.forceNewCluster(nodes);
         } else {
-            new StartAction(lab, progress, limit).run(nodes);
+            provider.start(nodes);
         }
-        new ClusterProbe(lab).probeRoles().requireOneCluster();
         print("endpoints: " + lab.endpoints());
     }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.action.StopAction;
+import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ProgressReporter;
 
 /** {@code labctl stop}. */
@@ -23,6 +23,6 @@ public final class StopCommand extends NodeLifecycleCommand {
     @Override
     void act(LiveLab lab, List<NodeSpec> nodes, ProgressReporter progress, Duration limit)
             throws InterruptedException {
-        new StopAction(lab, progress, limit).run(nodes);
+        new LabProvider(lab, progress, limit).stop(nodes);
     }
 }

@@ -15,8 +15,8 @@ import turtlelab.labctl.cli.support.NodeCountOption;
 import turtlelab.labctl.cli.support.TimeoutOption;
 import turtlelab.labctl.lab.RelayMode;
 import turtlelab.labctl.lab.action.TemporaryLab;
-import turtlelab.labctl.lab.action.UpAction;
 import turtlelab.labctl.provider.ClientVariables;
+import turtlelab.labctl.provider.LabProvider;
 
 /** {@code labctl temporary}. */
 @Command(
@@ -47,7 +47,8 @@ public final class TemporaryCommand implements Callable<Integer> {
         try (var progress = options.session().terminal().progress(streams);
                 var _ = TemporaryLab.closedAtCtrlC(progress);
                 var lab = TemporaryLab.open(template)) {
-            new UpAction(lab.live(), progress, timeout.limit(lab.live())).run(RelayMode.PEERS);
+            new LabProvider(lab.live(), progress, timeout.limit(lab.live()))
+                    .create(RelayMode.PEERS);
             var variables = ClientVariables.of(lab.live());
             if (json) {
                 streams.out().println(Json.write(variables));

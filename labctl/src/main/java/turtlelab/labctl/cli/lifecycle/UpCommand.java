@@ -23,10 +23,11 @@ import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.RelayMode;
 import turtlelab.labctl.lab.action.RestoreAction;
-import turtlelab.labctl.lab.action.UpAction;
 import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.provider.ClientVariables;
+import turtlelab.labctl.provider.LabFinder;
+import turtlelab.labctl.provider.LabProvider;
 
 /** {@code labctl up}. */
 @Command(
@@ -119,14 +120,14 @@ public final class UpCommand implements Callable<Integer> {
             if (from != null) {
                 new RestoreAction(lab, progress).from(session.folder().resolve(from), bump);
             }
-            new UpAction(lab, progress, timeout.limit(lab))
-                    .run(
+            new LabProvider(lab, progress, timeout.limit(lab))
+                    .create(
                             Optional.ofNullable(relay)
                                     .or(lab.faultDaemon()::relayMode)
                                     .orElse(RelayMode.PEERS));
         }
         var status = new ClusterProbe(lab).settle(timeout.limit(lab));
-        status.requireOneCluster();
+
         var out = session.streams().out();
         if (json) {
             out.println(StatusPrinter.json(lab, status));
@@ -141,7 +142,7 @@ public final class UpCommand implements Callable<Integer> {
             return lab;
         }
         if (lab.folder().isRecorded()) {
-            throw LabOptions.conflict("plain HTTP");
+            throw LabFinder.conflict("plain HTTP");
         }
         return lab.withLab(lab.lab().withTls(true));
     }

@@ -1,7 +1,6 @@
 package turtlelab.labctl.cli.support;
 
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -14,23 +13,18 @@ import turtlelab.drivers.cloud.CloudDriver;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.local.LocalDriver;
 import turtlelab.drivers.vagrant.VagrantDriver;
-import turtlelab.drivers.vagrant.VagrantFolder;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Seat;
 import turtlelab.labctl.provider.CliSession;
+import turtlelab.labctl.provider.LabFinder;
 import turtlelab.labctl.provider.LabLocation;
 import turtlelab.labctl.render.ProgressReporter;
 
-/**
- * The options that select a command's lab. An existing lab keeps the configuration that it was
- * created with, even if {@code lab.yaml} changes; conflicting options are rejected.
- */
+/** The options that select a command's lab. */
 public final class LabOptions {
-
-    private static final String ELECTION_TIMEOUT = "election-timeout";
 
     private static final String NO_LAB =
             "no lab exists in %s: run `labctl up`, or go to the folder of your lab";
@@ -91,7 +85,7 @@ public final class LabOptions {
 
     /** The lab of the file and the options, even if another one exists. */
     public Lab described() {
-        return configured(Optional.empty());
+        return finder().describe(Optional.empty());
     }
 
     /** The invoker for other commands. */
@@ -156,31 +150,24 @@ public final class LabOptions {
 
     /** The existing lab, if any. */
     public Optional<LiveLab> find() {
-        return folder().recorded().map(this::checked).or(this::adopt).map(this::live);
-    }
-
-    /** Adopts the lab of the file if its nodes exist, although labctl did not create them. */
-    private Optional<Lab> adopt() {
-        if ((!location().hasFile() && location().machines().isEmpty())
-                || session().seat().isPresent()) {
-            return Optional.empty();
-        }
-        var lab = configured(Optional.empty());
-        if (!live(lab).driver().hasExternalNodes()) {
-            return Optional.empty();
-        }
-        folder().record(lab);
-        return Optional.of(lab);
+        return finder().find().map(this::warnOfOtherMachines);
     }
 
     /** The existing lab, or else the one that the file and the options describe. */
     public LiveLab planned(Optional<Integer> count) {
-        var existing = folder().recorded().map(this::checked);
-        existing.ifPresent(lab -> count.ifPresent(it -> checkCount(lab, it)));
-        if (existing.isEmpty()) {
-            session().seat().ifPresent(session().registry()::checkFree);
+        return warnOfOtherMachines(finder().planned(count));
+    }
+
+    private LiveLab warnOfOtherMachines(LiveLab lab) {
+        if (!hasWarned && lab.folder().isRecorded() && finder().hasOtherMachines(lab.lab())) {
+            hasWarned = true;
+            session().streams().err().println(OTHER_MACHINES);
         }
-        return live(existing.orElseGet(() -> configured(count)));
+        return lab;
+    }
+
+    private LabFinder finder() {
+        return new LabFinder(session(), location(), requestedDriver(), requestedEngine());
     }
 
     /**
@@ -192,7 +179,7 @@ public final class LabOptions {
     public LiveLab toCreate(Optional<Integer> count) {
         var lab = planned(count);
         if (folder().recorded().isEmpty()) {
-            if (hasOtherMachines(lab.lab())) {
+            if (finder().hasOtherMachines(lab.lab())) {
                 throw new LabException(
                         LabException.Kind.REFUSED,
                         "this folder has Vagrant machines: `labctl start` starts them, `labctl"
@@ -205,10 +192,6 @@ public final class LabOptions {
             }
         }
         return lab;
-    }
-
-    private boolean hasOtherMachines(Lab lab) {
-        return !lab.driver().equals(VagrantDriver.NAME) && location().machines().isPresent();
     }
 
     /**
@@ -228,98 +211,6 @@ public final class LabOptions {
         var own = machines.contains(lab.driver()) ? LocalDriver.NAME : lab.driver();
         return lab.withDriver(Objects.requireNonNullElse(driver, own))
                 .withEngine(Objects.requireNonNullElse(engine, lab.engine()));
-    }
-
-    /** Existing machines keep the number and network that they were created with. */
-    private Map<String, String> variables() {
-        return location()
-                .machines()
-                .flatMap(VagrantFolder::variables)
-                .orElseGet(session()::environment);
-    }
-
-    private Lab configured(Optional<Integer> count) {
-        var lab = location().lab();
-        if (location().machines().isPresent()) {
-            lab = lab.withDriver(VagrantDriver.NAME);
-        }
-        if (driver != null) {
-            lab = lab.withDriver(driver);
-        }
-        if (engine != null) {
-            lab = lab.withEngine(engine);
-        }
-        if (session().emulates(lab) && !lab.settings().written().containsKey(ELECTION_TIMEOUT)) {
-            // An emulated node stalls for seconds on new code; /health waits one election timeout.
-            lab = lab.withSettings(lab.settings().with(ELECTION_TIMEOUT, "5000"));
-        }
-        var nodes = count.or(this::turtles);
-        if (location().machines().flatMap(VagrantFolder::variables).isPresent()
-                && count.isPresent()) {
-            checkCount(turtles().map(lab::withNodes).orElse(lab), count.get());
-        }
-        lab = nodes.isPresent() ? lab.withNodes(nodes.get()) : lab;
-        var seat = session().seat();
-        lab = seat.isPresent() ? seat.get().applyTo(lab) : lab;
-        var network = variables().get("LAB_NET");
-        return network == null ? lab : onNetwork(lab, network);
-    }
-
-    /** Applies {@code LAB_NET} from the environment, as the Vagrantfile does. */
-    private static Lab onNetwork(Lab lab, String network) {
-        if (!network.matches("[0-9]{1,3}([.][0-9]{1,3}){2}")) {
-            throw new LabException(
-                    LabException.Kind.CONFIGURATION,
-                    "LAB_NET=%s in the environment: use three numbers, such as 192.168.56"
-                            .formatted(network));
-        }
-        return lab.onNetwork(network);
-    }
-
-    /** The node count from {@code TURTLES} in the environment, as the Vagrantfile reads it. */
-    private Optional<Integer> turtles() {
-        var turtles = variables().get("TURTLES");
-        if (turtles != null && !turtles.matches("[1357]")) {
-            throw new LabException(
-                    LabException.Kind.CONFIGURATION,
-                    "TURTLES=%s in the environment: use 1, 3, 5 or 7".formatted(turtles));
-        }
-        return Optional.ofNullable(turtles).map(Integer::valueOf);
-    }
-
-    private Lab checked(Lab existing) {
-        if (engine != null && engine != existing.engine()) {
-            throw conflict("engine " + existing.engine());
-        }
-        if (driver != null && !driver.equals(existing.driver())) {
-            throw conflict("driver " + existing.driver());
-        }
-        if (!hasWarned && hasOtherMachines(existing)) {
-            hasWarned = true;
-            session().streams().err().println(OTHER_MACHINES);
-        }
-        return existing;
-    }
-
-    private static void checkCount(Lab existing, int count) {
-        if (existing.nodes().size() != count) {
-            throw conflict("%d nodes".formatted(existing.nodes().size()));
-        }
-    }
-
-    /** The error for an option that conflicts with the existing lab. */
-    public static LabException conflict(String how) {
-        return new LabException(
-                LabException.Kind.REFUSED,
-                "this lab was created with %s: run `labctl down` first, which removes its data"
-                        .formatted(how));
-    }
-
-    private LiveLab live(Lab lab) {
-        var session = session();
-        var folder = folder();
-        var opened = session.drivers().open(lab.driver(), folder.path());
-        return new LiveLab(lab, folder, opened, session.context());
     }
 
     /** The lab's state folder, whether or not the lab exists. */

@@ -1,0 +1,145 @@
+package turtlelab.labctl.provider;
+
+import java.util.Map;
+import java.util.Optional;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.vagrant.VagrantDriver;
+import turtlelab.drivers.vagrant.VagrantFolder;
+import turtlelab.labctl.lab.Engine;
+import turtlelab.labctl.lab.Lab;
+import turtlelab.labctl.lab.LiveLab;
+
+/**
+ * A finder of the lab in one location. An existing lab keeps the configuration that it was created
+ * with, even if {@code lab.yaml} changes; a conflicting driver or engine is rejected.
+ */
+public record LabFinder(
+        CliSession session,
+        LabLocation location,
+        Optional<String> driver,
+        Optional<Engine> engine) {
+
+    private static final String ELECTION_TIMEOUT = "election-timeout";
+
+    /** The existing lab, if any. */
+    public Optional<LiveLab> find() {
+        return location.folder().recorded().map(this::checked).or(this::adopt).map(this::live);
+    }
+
+    /** Adopts the lab of the file if its nodes exist, although labctl did not create them. */
+    private Optional<Lab> adopt() {
+        if ((!location.hasFile() && location.machines().isEmpty()) || session.seat().isPresent()) {
+            return Optional.empty();
+        }
+        var lab = describe(Optional.empty());
+        if (!live(lab).driver().hasExternalNodes()) {
+            return Optional.empty();
+        }
+        location.folder().record(lab);
+        return Optional.of(lab);
+    }
+
+    /** The existing lab, or else the one that the file and the options describe. */
+    public LiveLab planned(Optional<Integer> count) {
+        var existing = location.folder().recorded().map(this::checked);
+        existing.ifPresent(lab -> count.ifPresent(it -> checkCount(lab, it)));
+        if (existing.isEmpty()) {
+            session.seat().ifPresent(session.registry()::checkFree);
+        }
+        return live(existing.orElseGet(() -> describe(count)));
+    }
+
+    /** Whether this folder has Vagrant machines that are not this lab's. */
+    public boolean hasOtherMachines(Lab lab) {
+        return !lab.driver().equals(VagrantDriver.NAME) && location.machines().isPresent();
+    }
+
+    /** Existing machines keep the number and network that they were created with. */
+    private Map<String, String> variables() {
+        return location.machines()
+                .flatMap(VagrantFolder::variables)
+                .orElseGet(session::environment);
+    }
+
+    /** The lab of the file, the environment and the options, even if another one exists. */
+    public Lab describe(Optional<Integer> count) {
+        var lab = location.lab();
+        if (location.machines().isPresent()) {
+            lab = lab.withDriver(VagrantDriver.NAME);
+        }
+        if (driver.isPresent()) {
+            lab = lab.withDriver(driver.get());
+        }
+        if (engine.isPresent()) {
+            lab = lab.withEngine(engine.get());
+        }
+        if (session.emulates(lab) && !lab.settings().written().containsKey(ELECTION_TIMEOUT)) {
+            // An emulated node stalls for seconds on new code; /health waits one election timeout.
+            lab = lab.withSettings(lab.settings().with(ELECTION_TIMEOUT, "5000"));
+        }
+        var nodes = count.or(this::turtles);
+        if (location.machines().flatMap(VagrantFolder::variables).isPresent()
+                && count.isPresent()) {
+            checkCount(turtles().map(lab::withNodes).orElse(lab), count.get());
+        }
+        lab = nodes.isPresent() ? lab.withNodes(nodes.get()) : lab;
+        var seat = session.seat();
+        lab = seat.isPresent() ? seat.get().applyTo(lab) : lab;
+        var network = variables().get("LAB_NET");
+        return network == null ? lab : onNetwork(lab, network);
+    }
+
+    /** Applies {@code LAB_NET} from the environment, as the Vagrantfile does. */
+    private static Lab onNetwork(Lab lab, String network) {
+        if (!network.matches("[0-9]{1,3}([.][0-9]{1,3}){2}")) {
+            throw new LabException(
+                    LabException.Kind.CONFIGURATION,
+                    "LAB_NET=%s in the environment: use three numbers, such as 192.168.56"
+                            .formatted(network));
+        }
+        return lab.onNetwork(network);
+    }
+
+    /** The node count from {@code TURTLES} in the environment, as the Vagrantfile reads it. */
+    private Optional<Integer> turtles() {
+        var turtles = variables().get("TURTLES");
+        if (turtles != null && !turtles.matches("[1357]")) {
+            throw new LabException(
+                    LabException.Kind.CONFIGURATION,
+                    "TURTLES=%s in the environment: use 1, 3, 5 or 7".formatted(turtles));
+        }
+        return Optional.ofNullable(turtles).map(Integer::valueOf);
+    }
+
+    private Lab checked(Lab existing) {
+        if (engine.isPresent() && engine.get() != existing.engine()) {
+            throw conflict("engine " + existing.engine());
+        }
+        if (driver.isPresent() && !driver.get().equals(existing.driver())) {
+            throw conflict("driver " + existing.driver());
+        }
+
+        return existing;
+    }
+
+    private static void checkCount(Lab existing, int count) {
+        if (existing.nodes().size() != count) {
+            throw conflict("%d nodes".formatted(existing.nodes().size()));
+        }
+    }
+
+    /** The error for an option that conflicts with the existing lab. */
+    public static LabException conflict(String how) {
+        return new LabException(
+                LabException.Kind.REFUSED,
+                "this lab was created with %s: run `labctl down` first, which removes its data"
+                        .formatted(how));
+    }
+
+    private LiveLab live(Lab lab) {
+
+        var folder = location.folder();
+        var opened = session.drivers().open(lab.driver(), folder.path());
+        return new LiveLab(lab, folder, opened, session.context());
+    }
+}
