@@ -1,6 +1,5 @@
 package turtlelab.labctl.lab;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,7 +24,6 @@ public final class LabFolder {
 
     private static final String SEAT_PREFIX = NAME + "-";
     private static final String SHORT_LIVED = "short-lived";
-    private static final JsonMapper JSON = new JsonMapper();
 
     private final Path path;
 
@@ -44,9 +42,8 @@ public final class LabFolder {
         return new LabFolder(labFile.toAbsolutePath().resolveSibling(name));
     }
 
-    /** Builds the reader of a lab's record ahead of its first use. */
+    /** Sets up the JSON reader for the responses of nodes ahead of its first use. */
     public static void preload() {
-        var _ = JSON.readerFor(Lab.class);
         var _ = Json.read("{}");
     }
 
@@ -83,8 +80,8 @@ public final class LabFolder {
             return Optional.empty();
         }
         try {
-            return Optional.of(JSON.readValue(record().toFile(), Lab.class));
-        } catch (IOException e) {
+            return Optional.of(LabRecord.parse(Files.readString(record())));
+        } catch (IOException | IllegalArgumentException e) {
             throw new LabException(
                     LabException.Kind.CONFIGURATION,
                     "%s is damaged: stop the lab's processes and remove %s"
@@ -97,8 +94,7 @@ public final class LabFolder {
     public void record(Lab lab) {
         try {
             Files.createDirectories(path);
-            AtomicFile.write(
-                    record(), JSON.writerWithDefaultPrettyPrinter().writeValueAsString(lab));
+            AtomicFile.write(record(), LabRecord.format(lab));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,7 +46,7 @@ public record LightJson(Optional<Object> value) {
     }
 
     private static Map<String, LightJson> object(JsonParser parser) throws IOException {
-        var fields = new HashMap<String, LightJson>();
+        var fields = new LinkedHashMap<String, LightJson>();
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
             var name = parser.currentName();
             parser.nextToken();
@@ -96,6 +96,15 @@ public record LightJson(Optional<Object> value) {
         return value.orElse(null) instanceof List<?> items
                 ? items.stream().map(LightJson.class::cast).toList()
                 : List.of();
+    }
+
+    /** The text of each field of an object, in their order. */
+    public Map<String, String> textsByName() {
+        var texts = new LinkedHashMap<String, String>();
+        if (value.orElse(null) instanceof Map<?, ?> fields) {
+            fields.keySet().forEach(name -> texts.put((String) name, at((String) name).text()));
+        }
+        return texts;
     }
 
     public List<String> texts() {
