@@ -1,0 +1,49 @@
+package turtlelab.labctl.lab.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class ExitErrorsTest {
+
+    private static final String HEAD = "2026-01-02T03:04:05.678Z [main] ";
+    private static final String START = HEAD + "INFO NodeDaemon - turtled 0.2.0 (etcd API 3.5.30)";
+    private static final String STOP = HEAD + "INFO NodeDaemon - stopped gracefully";
+    private static final String REMOVED =
+            "the member has been permanently removed from the cluster";
+
+    private static Optional<String> find(String... log) {
+        return ExitErrors.find(List.of(log), true);
+    }
+
+    @Test
+    void theErrorOfTheLastRunIsFound() {
+        assertThat(find(START, HEAD + "ERROR NodeDaemon - the WAL is damaged", "\tat x"))
+                .contains("the WAL is damaged");
+        assertThat(find(START, HEAD + "ERROR Node - " + REMOVED, STOP)).contains(REMOVED);
+        assertThat(find(START, STOP, "flag provided but not defined: -x", "usage"))
+                .contains("flag provided but not defined: -x");
+    }
+
+    @Test
+    void bothLogFormatsOfEtcdAreRead() {
+        assertThat(find("2026-01-02 03:04:05.6 C | etcdmain: bind: in use"))
+                .contains("etcdmain: bind: in use");
+        assertThat(
+                        find(
+                                "{\"level\":\"fatal\",\"ts\":\"03:04:05\",\"msg\":\"failed\",\"error\":\"why\"}"))
+                .contains("failed: why");
+        assertThat(find("panic: tocommit(9)", "", "goroutine 1")).contains("panic: tocommit(9)");
+    }
+
+    @Test
+    void aNodeThatWasStoppedOrKilledHasNone() {
+        assertThat(find()).isEmpty();
+        assertThat(find(START, STOP)).isEmpty();
+        assertThat(find(START, HEAD + "ERROR Node - " + REMOVED, START)).isEmpty();
+        assertThat(find(START, HEAD + "ERROR Api - a range could not be sent", STOP)).isEmpty();
+        assertThat(ExitErrors.find(List.of(START, "Stopped turtled.service."), false)).isEmpty();
+    }
+}
