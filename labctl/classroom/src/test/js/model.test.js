@@ -153,7 +153,7 @@ test("a node with another cluster ID is marked, and its log is not compared", ()
     { type: "cluster", at: 1, name: "b", id: "aa" },
     log("a", 90, 90, 1),
   ).latest;
-  assert.deepEqual(turtles(state).map(({ reason }) => reason), ["another cluster ID", "", ""]);
+  assert.deepEqual(turtles(state).map(({ reason }) => reason), ["another cluster", "", ""]);
   assert.equal(strips(state).rows[0].instead, "in another cluster");
   assert.equal(strips(state).indexes[0], 1);
 });

@@ -50,7 +50,7 @@ function turtle(state, name) {
     learner: role ? role.role === "learner" : member?.learner === true,
     word: role ? roleLabel(role) : silent,
     vote: role?.vote ? `voted for ${role.vote === name ? "itself" : role.vote}` : "",
-    reason: foreign ? "another cluster ID" : problem,
+    reason: foreign ? "another cluster" : problem,
     faults: state.faults.filter((fault) => !fault.links?.length && fault.nodes?.includes(name)),
   };
 }

@@ -1,12 +1,13 @@
-package turtlelab.junit;
+package turtlelab.features;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import turtlelab.junit.TurtleCluster;
 
 /** The extension's methods of version 0.1.1, with the signatures that compiled tests link to. */
-class ApiCompatibilityTest {
+class JunitApiCompatibilityTest {
 
     @Test
     void everyMethodKeepsItsSignature() {
