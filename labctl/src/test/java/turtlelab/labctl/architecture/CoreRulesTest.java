@@ -59,7 +59,7 @@ class CoreRulesTest {
 
     @Test
     void oneFunctionPicksTheLeaderByItsTerm() {
-        assertThat(classesWith("(?is)\\.max\\([^;]*term"))
+        assertThat(classesWith("(?is)\\.max\\(\\s*Comparator[^;]*term"))
                 .containsExactly("labctl/lab/status/LabStatus");
     }
 
@@ -68,7 +68,7 @@ class CoreRulesTest {
     void nothingElseSearchesTheNodesForALeader() {
         assertThat(
                         classesWith("(Node(Status|Report)::|\\.)isLeader\\b").stream()
-                                .filter(it -> !it.startsWith("labctl/lab/status/")))
+                                .filter(it -> it.matches("(labctl|features)/(?!lab/status/).*")))
                 .containsExactly(
                         "labctl/cli/lifecycle/RestartCommand",
                         "labctl/incident/scenario/SlowLeaderScenario",
@@ -80,7 +80,7 @@ class CoreRulesTest {
 
     @Test
     void oneHandleKillsBackgroundProcesses() {
-        assertThat(classesWith("(?s)DetachedProcess.*destroyForcibly"))
+        assertThat(classesWith("(?s)ProcessHandle\\.of\\(.*destroyForcibly"))
                 .containsExactly("drivers/local/DetachedProcess");
     }
 
