@@ -26,8 +26,7 @@ public record RunningSite(LiveLab live) implements LabSite {
         status.requireOneCluster();
         for (var report : status.reports()) {
             if (!report.isHealthy()) {
-                throw new LabException(
-                        LabException.Kind.UNHEALTHY,
+                throw LabException.unhealthy(
                         "%s of the running lab is not healthy (%s): see `labctl status`"
                                 .formatted(report.node().name(), report.reason()));
             }

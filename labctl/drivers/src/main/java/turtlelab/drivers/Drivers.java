@@ -57,8 +57,7 @@ public final class Drivers {
     }
 
     private static LabException unknown(String name) {
-        return new LabException(
-                LabException.Kind.CONFIGURATION,
+        return LabException.invalid(
                 "there is no driver '%s'; this labctl has: %s".formatted(name, NAMES));
     }
 }

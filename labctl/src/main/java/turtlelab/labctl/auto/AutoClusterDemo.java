@@ -180,16 +180,14 @@ public final class AutoClusterDemo implements AutoCloseable {
             }
             time.pause(POLL_INTERVAL);
         }
-        throw new LabException(
-                LabException.Kind.UNHEALTHY,
+        throw LabException.unhealthy(
                 "%s after %d s; logs are in %s".formatted(last, TIMEOUT.toSeconds(), folder));
     }
 
     private void checkProcesses() {
         for (int number = 1; number <= processes.size(); number++) {
             if (!processes.get(number - 1).isAlive()) {
-                throw new LabException(
-                        LabException.Kind.UNAVAILABLE,
+                throw LabException.unavailable(
                         "h%d has exited: %s; logs are in %s"
                                 .formatted(number, lastLine(log(number)), folder));
             }

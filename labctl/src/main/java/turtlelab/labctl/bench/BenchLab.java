@@ -70,11 +70,7 @@ final class BenchLab implements AutoCloseable {
         return new ClusterProbe(lab)
                 .settle()
                 .leader()
-                .orElseThrow(
-                        () ->
-                                new LabException(
-                                        LabException.Kind.UNHEALTHY,
-                                        "no leader among " + lab.lab().names()));
+                .orElseThrow(() -> LabException.unhealthy("no leader among " + lab.lab().names()));
     }
 
     /** All client URLs, the leader's first, so that clients are spread alike for every engine. */

@@ -23,8 +23,7 @@ public final class ColdBench {
         this.progress = progress;
         this.schedules = ColdSchedule.select(plan::includes);
         if (schedules.isEmpty()) {
-            throw new LabException(
-                    LabException.Kind.CONFIGURATION,
+            throw LabException.invalid(
                     "--only with --cold: use put, range, txn, or seconds such as 0-10");
         }
     }

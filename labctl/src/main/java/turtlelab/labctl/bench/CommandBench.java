@@ -32,8 +32,7 @@ public final class CommandBench {
                 ProgramLocator.launchers()
                         .orElseThrow(
                                 () ->
-                                        new LabException(
-                                                LabException.Kind.CONFIGURATION,
+                                        LabException.invalid(
                                                 "--commands needs the launcher of a checkout or a"
                                                         + " package"))
                         .resolve("labctl");

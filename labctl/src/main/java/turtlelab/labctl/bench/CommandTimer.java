@@ -30,8 +30,7 @@ record CommandTimer(Path folder, Set<String> userVariables) {
         static Phases of(long beginMillis, String jvmLog, long endMillis) {
             var line = JVM_READY.matcher(jvmLog);
             if (!line.find()) {
-                throw new LabException(
-                        LabException.Kind.UNAVAILABLE, "this JVM does not log its startup time");
+                throw LabException.unavailable("this JVM does not log its startup time");
             }
             long ready = Long.parseLong(line.group(1));
             long uptime = Long.parseLong(line.group(2));
@@ -66,8 +65,7 @@ record CommandTimer(Path folder, Set<String> userVariables) {
     private static ShellOutput run(ShellCommand command, int exitCode) {
         var output = new LocalShell(TIMEOUT).run(command);
         if (output.exitCode() != exitCode) {
-            throw new LabException(
-                    LabException.Kind.UNAVAILABLE,
+            throw LabException.unavailable(
                     "`%s` exited with %d: %s"
                             .formatted(
                                     command.commandLine(),

@@ -181,8 +181,7 @@ final class BenchCommand implements Callable<Integer> {
     private static int keys(String text) {
         var number = text.toLowerCase(Locale.ROOT).replace("k", "000").replace("m", "000000");
         if (!number.matches("[0-9]{1,9}")) {
-            throw new LabException(
-                    LabException.Kind.CONFIGURATION,
+            throw LabException.invalid(
                     "--fill %s: use a number of keys such as 100000, 200k or 1M".formatted(text));
         }
         return Integer.parseInt(number);

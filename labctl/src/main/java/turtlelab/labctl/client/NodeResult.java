@@ -33,8 +33,7 @@ public sealed interface NodeResult<T> {
     default T orThrow() {
         return switch (this) {
             case Success<T>(var value) -> value;
-            case Failure<T>(var reason) ->
-                    throw new LabException(LabException.Kind.UNAVAILABLE, reason);
+            case Failure<T>(var reason) -> throw LabException.unavailable(reason);
         };
     }
 }

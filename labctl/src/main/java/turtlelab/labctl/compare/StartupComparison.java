@@ -125,8 +125,7 @@ public record StartupComparison(
             var deadline = Deadline.in(TIMEOUT, lab.time());
             while (!isKnown) {
                 if (deadline.isOver()) {
-                    throw new LabException(
-                            LabException.Kind.UNHEALTHY,
+                    throw LabException.unhealthy(
                             "no leader within %d s".formatted(TIMEOUT.toSeconds()));
                 }
                 poll();

@@ -65,8 +65,7 @@ public final class DnsReadinessCheck {
                 last = missing;
             }
             if (deadline.isOver()) {
-                throw new LabException(
-                        LabException.Kind.UNAVAILABLE,
+                throw LabException.unavailable(
                         "DNS is not ready after %d s:%n  %s"
                                 .formatted(
                                         polling.timeout().toSeconds(),

@@ -30,8 +30,7 @@ public record StaleRecords(DnsProvider provider, DnsRegistration registration) {
             return;
         }
         var gone = hosts.unreachable();
-        throw new LabException(
-                LabException.Kind.REFUSED,
+        throw LabException.refused(
                 gone.size() < names.size()
                         ? "%s has a running cluster: take it down, or choose another --domain"
                                 .formatted(registration.domain())

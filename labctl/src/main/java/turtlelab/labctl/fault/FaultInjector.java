@@ -219,8 +219,7 @@ public final class FaultInjector {
         }
         if (!deadline.await(POLL_INTERVAL, () -> store.ack().equals(done))) {
             var problem = store.ack().problem();
-            throw new LabException(
-                    LabException.Kind.UNAVAILABLE,
+            throw LabException.unavailable(
                     problem.isEmpty()
                             ? "the lab's fault daemon does not respond: see "
                                     + lab.faultDaemon().log()

@@ -59,8 +59,7 @@ record FaultPreflight(LiveLab lab, EffectiveFaults active) {
         var status = new ClusterProbe(lab).probeRoles();
         while (status.leader().isEmpty()) {
             if (running(status).isEmpty() || deadline.isOver()) {
-                throw new LabException(
-                        LabException.Kind.UNHEALTHY,
+                throw LabException.unhealthy(
                         "there is no leader: name the nodes, or see `labctl status`");
             }
             lab.time().pause(Duration.ofMillis(100));

@@ -99,8 +99,7 @@ record ProcessFaults(LiveLab lab, ProgressReporter progress) {
         for (var node : nodes) {
             for (var other : rest.faults()) {
                 if (other.touches(node.name()) && (stops(other.kind()) || rest.cutsLinks(other))) {
-                    throw new LabException(
-                            LabException.Kind.REFUSED,
+                    throw LabException.refused(
                             "%s will be replaced when fault %d is healed"
                                     .formatted(node.name(), other.id()));
                 }

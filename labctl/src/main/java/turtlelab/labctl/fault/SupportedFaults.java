@@ -63,7 +63,7 @@ public record SupportedFaults(LiveLab lab) {
                 .checkNames(spec);
         var unsupportedReason = unsupportedReason(spec);
         if (unsupportedReason.isPresent()) {
-            throw new LabException(LabException.Kind.REFUSED, unsupportedReason.get());
+            throw LabException.refused(unsupportedReason.get());
         }
     }
 

@@ -121,8 +121,7 @@ public final class IncidentStore {
     }
 
     private LabException damaged() {
-        return new LabException(
-                LabException.Kind.CONFIGURATION,
+        return LabException.invalid(
                 "%s has a damaged incident: run `labctl incident start --replace`"
                         .formatted(folder.path()));
     }

@@ -25,8 +25,7 @@ public record InstallPaths(Path programs, Path bash, Path zsh, Path fish) {
     static InstallPaths ofUser(Map<String, String> environment) {
         var home = environment.getOrDefault("HOME", "");
         if (home.isEmpty()) {
-            throw new LabException(
-                    LabException.Kind.CONFIGURATION,
+            throw LabException.invalid(
                     "HOME is not set: set it to the home directory to install into");
         }
         var share = folder(environment, "XDG_DATA_HOME", Path.of(home, ".local/share"));

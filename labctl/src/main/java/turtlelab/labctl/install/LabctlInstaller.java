@@ -86,8 +86,7 @@ public record LabctlInstaller(InstallPaths paths, Path launcher) {
                 Files.isSymbolicLink(path)
                         ? "points to " + target(path)
                         : "was not installed by labctl";
-        return new LabException(
-                LabException.Kind.REFUSED,
+        return LabException.refused(
                 "%s %s, and is left unchanged: move it away, then retry".formatted(path, what));
     }
 

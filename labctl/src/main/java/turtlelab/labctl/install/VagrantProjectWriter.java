@@ -34,8 +34,7 @@ public record VagrantProjectWriter(ProgramLocator programLocator, Consumer<Strin
         var files = Stream.concat(COPIED.stream(), Stream.of(BUNDLE)).map(folder::resolve).toList();
         for (var file : files) {
             if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-                throw new LabException(
-                        LabException.Kind.REFUSED,
+                throw LabException.refused(
                         "there is a %s already: move it away, or use an empty folder"
                                 .formatted(file));
             }
@@ -68,8 +67,7 @@ public record VagrantProjectWriter(ProgramLocator programLocator, Consumer<Strin
                         .filter(it -> Files.isDirectory(it.resolveSibling("turtled/share")))
                         .orElseThrow(
                                 () ->
-                                        new LabException(
-                                                LabException.Kind.CONFIGURATION,
+                                        LabException.invalid(
                                                 "the machines need turtled: install or unpack the"
                                                         + " same release of it beside labctl"));
         progress.accept("packing turtled and labctl for the machines");

@@ -32,15 +32,16 @@ public record EtcdBinary(Path path, String version, int minor) {
      */
     public static EtcdBinary inspect(Path path) {
         if (!Files.isRegularFile(path) || !Files.isExecutable(path)) {
-            throw invalid(path + " is not a program: name an etcd with --binary");
+            throw LabException.invalid(path + " is not a program: name an etcd with --binary");
         }
         var found = VERSION.matcher(run(path, List.of()).out());
         if (!found.find()) {
-            throw invalid(path + " --version reports no etcd version: name an etcd with --binary");
+            throw LabException.invalid(
+                    path + " --version reports no etcd version: name an etcd with --binary");
         }
         var version = found.group(1);
         if (!version.matches("3\\.[4-7]\\..*")) {
-            throw invalid(
+            throw LabException.invalid(
                     "%s is etcd %s, and labs support 3.4 to 3.7: name another with --binary"
                             .formatted(path, version));
         }
@@ -76,7 +77,7 @@ public record EtcdBinary(Path path, String version, int minor) {
                         .toList();
         var output = run(path, flags);
         if (!output.succeeded()) {
-            throw invalid(
+            throw LabException.invalid(
                     ("etcd %s rejects a setting: %s. `%s --help` lists its flags;"
                                     + " `--set FLAG=` removes one")
                             .formatted(version, output.err().lines().findFirst().orElse(""), path));
@@ -100,9 +101,5 @@ public record EtcdBinary(Path path, String version, int minor) {
                 ShellCommand.of(
                         Stream.concat(Stream.of(path.toString(), "--version"), flags.stream())
                                 .toList()));
-    }
-
-    private static LabException invalid(String message) {
-        return new LabException(LabException.Kind.CONFIGURATION, message);
     }
 }

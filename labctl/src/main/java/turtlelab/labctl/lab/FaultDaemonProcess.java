@@ -66,8 +66,7 @@ public final class FaultDaemonProcess {
      */
     public void requireFullSpeed(String why) {
         if (pace() != ClockSpeed.FULL) {
-            throw new LabException(
-                    LabException.Kind.REFUSED,
+            throw LabException.refused(
                     "the time of this lab is slowed, so %s: run `labctl time normal` first"
                             .formatted(why));
         }

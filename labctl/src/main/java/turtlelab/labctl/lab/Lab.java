@@ -103,8 +103,7 @@ public record Lab(
                 .findFirst()
                 .orElseThrow(
                         () ->
-                                new LabException(
-                                        LabException.Kind.CONFIGURATION,
+                                LabException.invalid(
                                         "this lab has no node '%s'; its nodes are %s"
                                                 .formatted(name, names())));
     }

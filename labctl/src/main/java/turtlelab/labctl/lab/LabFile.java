@@ -55,8 +55,7 @@ public final class LabFile {
      */
     public static Lab read(Path file) {
         if (!exists(file)) {
-            throw new LabException(
-                    LabException.Kind.CONFIGURATION,
+            throw LabException.invalid(
                     "there is no %s: `labctl init` writes a lab.yaml, --lab FILE names another file"
                             .formatted(file));
         }

@@ -282,7 +282,7 @@ public final class LiveLab {
         if (hasLocalFiles(node)) {
             var refusal = lab.engine().dataDirError(driver.location(node).data());
             if (refusal.isPresent()) {
-                throw new LabException(LabException.Kind.REFUSED, refusal.get());
+                throw LabException.refused(refusal.get());
             }
             LabRelocation.updatePaths(driver.location(node).conf(), folder.path());
             launches.put(node, LogOffset.atEndOf(driver.location(node).log()));
@@ -318,8 +318,7 @@ public final class LiveLab {
         }
         var output = driver.signal(node, process.get(), signal.name());
         if (!output.succeeded() && process(node).isPresent()) {
-            throw new LabException(
-                    LabException.Kind.UNAVAILABLE,
+            throw LabException.unavailable(
                     "%s cannot be signalled: %s".formatted(node.name(), output.err().strip()));
         }
         return true;
@@ -335,8 +334,7 @@ public final class LiveLab {
      */
     public void wipe(NodeSpec node) {
         if (process(node).isPresent()) {
-            throw new LabException(
-                    LabException.Kind.REFUSED, node.name() + " is running: stop it first");
+            throw LabException.refused(node.name() + " is running: stop it first");
         }
         var location = driver.location(node);
         var files = Stream.of(location.data(), location.conf(), location.stamp());

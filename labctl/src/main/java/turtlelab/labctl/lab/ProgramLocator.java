@@ -147,8 +147,7 @@ public final class ProgramLocator {
      */
     static ShellCommand installed(Lab lab) {
         if (lab.engine() != Engine.TURTLED) {
-            throw new LabException(
-                    LabException.Kind.CONFIGURATION,
+            throw LabException.invalid(
                     ("engine %s: the nodes of the driver %s have only turtled installed; use"
                                     + " --engine turtled, or --driver local")
                             .formatted(lab.engine(), lab.driver()));
@@ -183,7 +182,7 @@ public final class ProgramLocator {
         return findTurtled()
                 .orElseThrow(
                         () ->
-                                missing(
+                                LabException.invalid(
                                         "no turtled on the PATH: install the package turtled, or"
                                                 + " run labctl from the project's folder"));
     }
@@ -192,7 +191,7 @@ public final class ProgramLocator {
         return onPath("etcd")
                 .orElseThrow(
                         () ->
-                                missing(
+                                LabException.invalid(
                                         "engine etcd, but no etcd on the PATH:"
                                                 + " apt install etcd-server, or --engine turtled"));
     }
@@ -227,9 +226,5 @@ public final class ProgramLocator {
                 .map(etcd::resolveSibling)
                 .filter(it -> Files.isExecutable(it) && !isBundled(it))
                 .findFirst();
-    }
-
-    private static LabException missing(String message) {
-        return new LabException(LabException.Kind.CONFIGURATION, message);
     }
 }

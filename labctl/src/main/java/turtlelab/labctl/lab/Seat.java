@@ -46,8 +46,7 @@ public record Seat(int number) {
      */
     public Lab applyTo(Lab lab) {
         if (UNSUPPORTED_DRIVERS.contains(lab.driver())) {
-            throw new LabException(
-                    LabException.Kind.CONFIGURATION,
+            throw LabException.invalid(
                     "the driver %s has no seats: give each lab a folder and a LAB_NET of its own"
                             .formatted(lab.driver()));
         }

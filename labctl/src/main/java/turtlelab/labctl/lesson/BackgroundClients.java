@@ -27,8 +27,7 @@ record BackgroundClients(LabFolder folder) {
                         .findFirst()
                         .orElseThrow(
                                 () ->
-                                        new LabException(
-                                                LabException.Kind.REFUSED,
+                                        LabException.refused(
                                                 MAX_CLIENTS
                                                         + " commands run in the background: `labctl"
                                                         + " lesson reset` ends them"));

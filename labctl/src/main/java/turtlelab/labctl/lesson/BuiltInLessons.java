@@ -38,8 +38,7 @@ public final class BuiltInLessons {
     static LessonCatalog fromClassPath() {
         var anchor = BuiltInLessons.class.getResource("lessons/" + ANCHOR);
         if (anchor == null) {
-            throw new LabException(
-                    LabException.Kind.CONFIGURATION, "this labctl has no lessons: rebuild it");
+            throw LabException.invalid("this labctl has no lessons: rebuild it");
         }
         return around(anchor);
     }

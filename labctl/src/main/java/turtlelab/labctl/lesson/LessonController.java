@@ -90,7 +90,7 @@ public final class LessonController {
             throws InterruptedException {
         if (host.existingLab().isPresent()
                 && host.folder().saved(LessonChecker.OWNER_KEY).isEmpty()) {
-            throw new LabException(LabException.Kind.REFUSED, LessonChecker.GONE);
+            throw LabException.refused(LessonChecker.GONE);
         }
         return new LessonLineRunner(host, checker, session.lesson(), output, false)
                 .execute(session.command(number), session.progress())
@@ -171,8 +171,7 @@ public final class LessonController {
         }
         var result = host.run(List.of("down"), "");
         if (result.exit() != 0) {
-            throw new LabException(
-                    LabException.Kind.UNAVAILABLE,
+            throw LabException.unavailable(
                     "cannot remove the existing lab: " + result.output().strip());
         }
     }

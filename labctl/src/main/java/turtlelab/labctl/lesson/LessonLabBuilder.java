@@ -219,8 +219,7 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
     }
 
     private static LabException failed(String why) {
-        return new LabException(
-                LabException.Kind.UNAVAILABLE,
+        return LabException.unavailable(
                 "the lesson's lab is not ready, since %s%n`labctl lesson reset` tries again."
                         .formatted(why));
     }

@@ -79,8 +79,7 @@ record LessonServices(LabFolder folder) {
         var daemon = daemon(home);
         daemon.launch(List.of(), command(args));
         if (!daemon.awaitReady(TIMEOUT, () -> listens(home))) {
-            throw new LabException(
-                    LabException.Kind.UNAVAILABLE,
+            throw LabException.unavailable(
                     "`labctl %s` does not start: %s".formatted(String.join(" ", args), log(home)));
         }
     }

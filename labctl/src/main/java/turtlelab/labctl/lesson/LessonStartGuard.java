@@ -26,8 +26,7 @@ record LessonStartGuard(LessonHost host) {
                                                 ? sizeObstacle(lesson, machines)
                                                 : Optional.empty());
         if (obstacle.isPresent()) {
-            throw new LabException(
-                    LabException.Kind.CONFIGURATION,
+            throw LabException.invalid(
                     "the lesson %s cannot start, since %s"
                             .formatted(lesson.name(), obstacle.get()));
         }
@@ -35,7 +34,7 @@ record LessonStartGuard(LessonHost host) {
             return;
         }
         if (machines.isPresent() && !target.onMachines()) {
-            throw refused(
+            throw LabException.refused(
                     "this lab runs on VMs, and a local lesson would destroy its machines: pass"
                             + " --driver vagrant to use them, --seat 1 to leave them alone, or"
                             + " --replace to destroy them");
@@ -47,7 +46,7 @@ record LessonStartGuard(LessonHost host) {
                                         host.folder().saved(LessonChecker.OWNER_KEY).isEmpty()
                                                 && !isEmpty(it));
         if (foreign.isPresent()) {
-            throw refused(
+            throw LabException.refused(
                     ("a lab that no lesson created exists here (%s), and may hold your keys:"
                                     + " pass --replace%s")
                             .formatted(
@@ -69,10 +68,6 @@ record LessonStartGuard(LessonHost host) {
                                 ("it needs %d machines, and there are %d: create them with"
                                                 + " `TURTLES=%d vagrant up`, or leave out --driver")
                                         .formatted(it, count, it));
-    }
-
-    private static LabException refused(String why) {
-        return new LabException(LabException.Kind.REFUSED, why);
     }
 
     /** Whether the lab is cheap to recreate and every node reports that it never held a key. */

@@ -92,8 +92,7 @@ public record LabFinder(
     /** Applies {@code LAB_NET} from the environment, as the Vagrantfile does. */
     private static Lab onNetwork(Lab lab, String network) {
         if (!network.matches("[0-9]{1,3}([.][0-9]{1,3}){2}")) {
-            throw new LabException(
-                    LabException.Kind.CONFIGURATION,
+            throw LabException.invalid(
                     "LAB_NET=%s in the environment: use three numbers, such as 192.168.56"
                             .formatted(network));
         }
@@ -104,8 +103,7 @@ public record LabFinder(
     private Optional<Integer> turtles() {
         var turtles = variables().get("TURTLES");
         if (turtles != null && !turtles.matches("[1357]")) {
-            throw new LabException(
-                    LabException.Kind.CONFIGURATION,
+            throw LabException.invalid(
                     "TURTLES=%s in the environment: use 1, 3, 5 or 7".formatted(turtles));
         }
         return Optional.ofNullable(turtles).map(Integer::valueOf);
@@ -130,8 +128,7 @@ public record LabFinder(
 
     /** The error for an option that conflicts with the existing lab. */
     public static LabException conflict(String how) {
-        return new LabException(
-                LabException.Kind.REFUSED,
+        return LabException.refused(
                 "this lab was created with %s: run `labctl down` first, which removes its data"
                         .formatted(how));
     }

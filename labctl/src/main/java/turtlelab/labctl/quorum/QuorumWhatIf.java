@@ -53,8 +53,7 @@ public record QuorumWhatIf(MembershipStatus cluster) {
                         .map(status -> status.member().displayName())
                         .sorted()
                         .toList();
-        return new LabException(
-                LabException.Kind.CONFIGURATION,
+        return LabException.invalid(
                 "the cluster has no member '%s'; its members are %s"
                         .formatted(name, String.join(", ", known)));
     }

@@ -126,8 +126,7 @@ final class ClusterInspector implements Closeable {
     }
 
     private static LabException refusal(String why, String name, String fix) {
-        return new LabException(
-                LabException.Kind.REFUSED,
+        return LabException.refused(
                 why.replace("%s", name) + ", so the speed is unchanged: " + fix + " fixes this");
     }
 

@@ -167,6 +167,6 @@ public record TimeController(LiveLab lab) {
     }
 
     static LabException refusal(String sentence) {
-        return new LabException(LabException.Kind.REFUSED, sentence);
+        return LabException.refused(sentence);
     }
 }

@@ -77,7 +77,7 @@ record ActionCommands(LabViewState view, Function<String, String> endpoints) {
     private List<String> partition(List<String> group) {
         var others = view.nodes().stream().filter(it -> !group.contains(it)).toList();
         if (others.isEmpty() || !view.nodes().containsAll(group)) {
-            throw refusal("choose some of the lab's nodes, but not all");
+            throw LabException.invalid("choose some of the lab's nodes, but not all");
         }
         return line("fault add partition", String.join(",", group), "/", String.join(",", others));
     }
@@ -96,14 +96,17 @@ record ActionCommands(LabViewState view, Function<String, String> endpoints) {
     private String node(List<String> params, int index) {
         var name = params.get(index);
         if (!view.nodes().contains(name)) {
-            throw refusal("the lab has no node " + name);
+            throw LabException.invalid("the lab has no node " + name);
         }
         return name;
     }
 
     private String id(List<String> params) {
         return view.member(params.getFirst())
-                .orElseThrow(() -> refusal(params.getFirst() + " is not a member of the cluster"))
+                .orElseThrow(
+                        () ->
+                                LabException.invalid(
+                                        params.getFirst() + " is not a member of the cluster"))
                 .id();
     }
 
@@ -111,11 +114,10 @@ record ActionCommands(LabViewState view, Function<String, String> endpoints) {
         return endpoints.apply(
                 view.leader()
                         .orElseThrow(
-                                () -> refusal("the cluster has no leader: bring a majority back")));
-    }
-
-    private static LabException refusal(String why) {
-        return new LabException(LabException.Kind.CONFIGURATION, why);
+                                () ->
+                                        LabException.invalid(
+                                                "the cluster has no leader: bring a majority"
+                                                        + " back")));
     }
 
     private static List<String> line(String fixed, String... more) {

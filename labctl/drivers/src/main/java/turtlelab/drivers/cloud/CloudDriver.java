@@ -101,8 +101,7 @@ public final class CloudDriver implements MachineDriver {
     private void awaitShell(NodeSpec node, Ec2Instance instance) {
         if (!fleet.await(InstanceLauncher.TIMEOUT, () -> isReachable(node))) {
             var cause = instance.publicAddress().isEmpty() ? NO_PUBLIC_ADDRESS : SSH_HINT;
-            throw new LabException(
-                    LabException.Kind.UNAVAILABLE,
+            throw LabException.unavailable(
                     "%s is not reachable over ssh as %s after %d s: %s"
                             .formatted(
                                     node.name(),

@@ -57,7 +57,7 @@ record CloudProfile(
      */
     void checkAddress(NodeSpec node) {
         if (api.contains(".amazonaws.com") && node.vm().matches(".*[.](0[.][0-3]|255[.]255)")) {
-            throw configError(
+            throw LabException.invalid(
                     ("%s: AWS reserves %s in every subnet. Let the vm addresses in lab.yaml"
                                     + " begin at .4 or later, as in labs/cloud-lab.yaml")
                             .formatted(node.name(), node.vm()));
@@ -76,13 +76,9 @@ record CloudProfile(
                 return YamlFile.read(file).as(RawProfile.class, RawProfile::profile);
             }
         }
-        throw configError(
+        throw LabException.invalid(
                 "no %s beside the lab's file: create it to configure the instances"
                         .formatted(FILE));
-    }
-
-    private static LabException configError(String message) {
-        return new LabException(LabException.Kind.CONFIGURATION, message);
     }
 
     /** The file's content before validation. */

@@ -52,9 +52,7 @@ final class Ec2Responses {
     }
 
     private static LabException unparsable(Exception cause) {
-        return new LabException(
-                LabException.Kind.UNAVAILABLE,
-                "cannot parse the cloud's response: " + cause.getMessage());
+        return LabException.unavailable("cannot parse the cloud's response: " + cause.getMessage());
     }
 
     private static Ec2Instance instance(Element item) {

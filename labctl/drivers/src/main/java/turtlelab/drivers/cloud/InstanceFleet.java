@@ -75,8 +75,7 @@ record InstanceFleet(Ec2Client ec2, LaunchRequestStore requests, Ec2Client.Clock
      */
     void terminate(List<NodeSpec> nodes) {
         if (!await(TERMINATE_TIMEOUT, () -> tryTerminate(nodes))) {
-            throw new LabException(
-                    LabException.Kind.UNAVAILABLE,
+            throw LabException.unavailable(
                     ("not confirmed terminated, and may still cost money: %s. Run `labctl down`"
                                     + " again")
                             .formatted(requests.of(nodes)));
@@ -109,9 +108,7 @@ record InstanceFleet(Ec2Client ec2, LaunchRequestStore requests, Ec2Client.Clock
             return Deadline.in(limit, clocks.time()).await(POLL_INTERVAL, done);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw new LabException(
-                    LabException.Kind.UNAVAILABLE,
-                    "interrupted: `labctl down` removes what was created");
+            throw LabException.unavailable("interrupted: `labctl down` removes what was created");
         }
     }
 }

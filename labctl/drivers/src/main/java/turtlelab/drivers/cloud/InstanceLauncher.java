@@ -14,7 +14,7 @@ record InstanceLauncher(InstanceFleet fleet, NodeSpec node, Consumer<String> pro
     /** Requests an instance unless one exists; resends a request that got no response. */
     void request() {
         if (!fleet.await(TIMEOUT, this::tryRequest)) {
-            throw failure(
+            throw LabException.unavailable(
                     ("another instance uses the address %s: terminate it, or choose another in"
                                     + " lab.yaml")
                             .formatted(node.vm()));
@@ -74,7 +74,7 @@ record InstanceLauncher(InstanceFleet fleet, NodeSpec node, Consumer<String> pro
     Ec2Instance awaitRunning() {
         var running = new ArrayList<Ec2Instance>();
         if (!fleet.await(TIMEOUT, () -> running.addAll(running()))) {
-            throw failure(
+            throw LabException.unavailable(
                     "the instance of %s is not running after %d s"
                             .formatted(node.name(), TIMEOUT.toSeconds()));
         }
@@ -89,7 +89,8 @@ record InstanceLauncher(InstanceFleet fleet, NodeSpec node, Consumer<String> pro
                     instances.isEmpty()
                             ? "it is gone; run `labctl up` again"
                             : instances.getLast().reason();
-            throw failure("the instance of %s did not come up: %s".formatted(node.name(), reason));
+            throw LabException.unavailable(
+                    "the instance of %s did not come up: %s".formatted(node.name(), reason));
         }
         instances.stream().filter(Ec2Instance::isStopped).forEach(this::start);
         return instances.stream().filter(Ec2Instance::isRunning).toList();
@@ -102,9 +103,5 @@ record InstanceLauncher(InstanceFleet fleet, NodeSpec node, Consumer<String> pro
 
     private List<InstanceFleet.LaunchStatus> refresh() {
         return fleet.refresh(List.of(node));
-    }
-
-    private static LabException failure(String message) {
-        return new LabException(LabException.Kind.UNAVAILABLE, message);
     }
 }

@@ -45,8 +45,7 @@ final class LaunchRequestStore {
     List<LaunchRequest> all() {
         var lines = open.lines();
         if (lines.size() > 1 && !lines.getFirst().equals(api)) {
-            throw new LabException(
-                    LabException.Kind.CONFIGURATION,
+            throw LabException.invalid(
                     "this lab's instances are at %s: name that api in %s until the lab is down"
                             .formatted(lines.getFirst(), CloudProfile.FILE));
         }

@@ -75,8 +75,7 @@ record ContainerCli(String program) {
         return of(environment)
                 .orElseThrow(
                         () ->
-                                new LabException(
-                                        LabException.Kind.CONFIGURATION,
+                                LabException.invalid(
                                         "driver docker: "
                                                 + unmetRequirement(environment).orElse("")));
     }

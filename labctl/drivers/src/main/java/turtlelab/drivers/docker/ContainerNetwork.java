@@ -40,8 +40,7 @@ record ContainerNetwork(String prefix) {
     }
 
     private static LabException invalidAddress(NodeSpec node, String what) {
-        return new LabException(
-                LabException.Kind.CONFIGURATION,
+        return LabException.invalid(
                 "%s: vm address %s %s: choose another in lab.yaml"
                         .formatted(node.name(), node.vm(), what));
     }
@@ -75,8 +74,7 @@ record ContainerNetwork(String prefix) {
                 owner.isEmpty()
                         ? "another owner"
                         : "the lab that was created in " + owner.substring(owner.indexOf(' ') + 1);
-        return new LabException(
-                LabException.Kind.REFUSED,
+        return LabException.refused(
                 "there is a network %s already, of %s: take that lab down, or `%s network rm %1$s`"
                         .formatted(name(), whose, cli.program()));
     }

@@ -153,8 +153,7 @@ public final class DockerDriver implements Driver {
 
     private static void checkImage(ContainerCli cli) {
         if (cli.inspect("image", IMAGE, "{{.Os}}").isEmpty()) {
-            throw new LabException(
-                    LabException.Kind.CONFIGURATION,
+            throw LabException.invalid(
                     "%s has no image %s: run packaging/container, which makes it"
                             .formatted(cli.program(), IMAGE));
         }

@@ -41,8 +41,7 @@ record PublishedPorts(int base, int peerPort) {
                 .findFirst()
                 .orElseThrow(
                         () ->
-                                new LabException(
-                                        LabException.Kind.REFUSED,
+                                LabException.refused(
                                         "no ports are free on %s: is the loopback interface up?"
                                                 .formatted(HOST)));
     }

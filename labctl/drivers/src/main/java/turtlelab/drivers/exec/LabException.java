@@ -36,6 +36,26 @@ public class LabException extends RuntimeException {
         this.kind = kind;
     }
 
+    /** A failure of the kind {@link Kind#CONFIGURATION}. */
+    public static LabException invalid(String message) {
+        return new LabException(Kind.CONFIGURATION, message);
+    }
+
+    /** A failure of the kind {@link Kind#REFUSED}. */
+    public static LabException refused(String message) {
+        return new LabException(Kind.REFUSED, message);
+    }
+
+    /** A failure of the kind {@link Kind#UNAVAILABLE}. */
+    public static LabException unavailable(String message) {
+        return new LabException(Kind.UNAVAILABLE, message);
+    }
+
+    /** A failure of the kind {@link Kind#UNHEALTHY}. */
+    public static LabException unhealthy(String message) {
+        return new LabException(Kind.UNHEALTHY, message);
+    }
+
     public Kind kind() {
         return kind;
     }

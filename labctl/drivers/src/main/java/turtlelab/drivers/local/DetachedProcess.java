@@ -118,8 +118,7 @@ public final class DetachedProcess {
         }
         handle.get().destroyForcibly();
         if (!Deadline.in(KILL_TIMEOUT, Clock.SYSTEM).await(POLL_INTERVAL, () -> !isRunning())) {
-            throw new LabException(
-                    LabException.Kind.UNAVAILABLE,
+            throw LabException.unavailable(
                     "process %d, whose log is %s, does not exit after SIGKILL"
                             .formatted(handle.get().pid(), log));
         }

@@ -67,8 +67,7 @@ public record SystemdUnit(Path state) {
         var output = shell.run(ShellCommand.of("/bin/sh", "-c", script));
         append(startLog(node), output);
         if (output.exitCode() == NO_SUCH_UNIT) {
-            throw new LabException(
-                    LabException.Kind.UNAVAILABLE,
+            throw LabException.unavailable(
                     ("the machine %s has no turtled: its image was made without it; run"
                                     + " bootstrap/install.sh there, or `labctl down` and `up`")
                             .formatted(node.name()));

@@ -45,8 +45,7 @@ public final class NetnsPreflight {
     static void check() {
         var unmetRequirement = unmetRequirement(System.getenv());
         if (unmetRequirement.isPresent()) {
-            throw new LabException(
-                    LabException.Kind.CONFIGURATION, "driver netns: " + unmetRequirement.get());
+            throw LabException.invalid("driver netns: " + unmetRequirement.get());
         }
     }
 

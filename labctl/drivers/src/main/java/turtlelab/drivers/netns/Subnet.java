@@ -30,8 +30,7 @@ record Subnet(String prefix, String gateway) {
         var prefix = prefixOf(addresses.getFirst());
         for (var node : nodes) {
             if (!prefixOf(node.vm()).equals(prefix)) {
-                throw new LabException(
-                        LabException.Kind.CONFIGURATION,
+                throw LabException.invalid(
                         "%s: vm address %s is not on the network %s0/%d of the others"
                                 .formatted(node.name(), node.vm(), prefix, PREFIX_LENGTH));
             }
@@ -56,8 +55,7 @@ record Subnet(String prefix, String gateway) {
     void checkUnused() {
         var taken = conflictingLink();
         if (taken.isPresent()) {
-            throw new LabException(
-                    LabException.Kind.REFUSED,
+            throw LabException.refused(
                     ("this machine is on %s0/%d already, by its link %s: choose other vm addresses"
                          + " in lab.yaml, take down the lab that has it, or run labctl in a network"
                          + " namespace (nsenter --net=/run/netns/NAME labctl …)")

@@ -125,8 +125,7 @@ final class VagrantCli {
     }
 
     private static LabException interrupted() {
-        return new LabException(
-                LabException.Kind.UNAVAILABLE,
+        return LabException.unavailable(
                 "interrupted: `labctl up` resumes, `labctl down` removes what was created");
     }
 

@@ -65,8 +65,7 @@ public final class GrpcLoadLoop {
         }
         var timeout = bound.length().plus(GRACE);
         if (!done.await(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-            throw new LabException(
-                    LabException.Kind.UNAVAILABLE,
+            throw LabException.unavailable(
                     "%s: clients got no response for %d s"
                             .formatted(load.name(), GRACE.toSeconds()));
         }

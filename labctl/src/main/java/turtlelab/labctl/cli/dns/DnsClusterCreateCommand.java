@@ -77,8 +77,7 @@ final class DnsClusterCreateCommand implements Callable<Integer> {
             throw OptionValues.invalid("--size %d: use 1 to 7".formatted(size));
         }
         if (options.find().isPresent()) {
-            throw new LabException(
-                    LabException.Kind.REFUSED,
+            throw LabException.refused(
                     "a lab already exists here: run `labctl down`, which removes its data");
         }
         var lab = withUniqueNames(options.planned(Optional.of(size)));

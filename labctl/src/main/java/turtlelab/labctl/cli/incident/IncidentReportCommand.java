@@ -24,8 +24,7 @@ final class IncidentReportCommand implements Callable<Integer> {
     public Integer call() {
         var console = new IncidentConsole(options, json);
         if (console.store().isOpen()) {
-            throw new LabException(
-                    LabException.Kind.REFUSED,
+            throw LabException.refused(
                     "the incident is still open: run `labctl incident finish`, or add --give-up");
         }
         var none = "no incident has ended in this lab: `labctl incident start` begins one";

@@ -24,8 +24,7 @@ final class IncidentSolveCommand implements Callable<Integer> {
         var labctl = ScopedLabctl.of(options, options.folder(), options.session().streams());
         var unresolved = console.session().solve(labctl::echoAndRun);
         if (unresolved.isPresent()) {
-            throw new LabException(
-                    LabException.Kind.UNHEALTHY,
+            throw LabException.unhealthy(
                     unresolved.get()
                             + " See `labctl status`, or run `labctl incident finish --give-up`.");
         }

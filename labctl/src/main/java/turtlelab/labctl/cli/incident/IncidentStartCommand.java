@@ -75,7 +75,7 @@ final class IncidentStartCommand implements Callable<Integer> {
         var launcher = new IncidentLauncher(plan(existing), labctl, chance);
         var possible = wanted.stream().filter(it -> launcher.obstacle(it).isEmpty()).toList();
         if (possible.isEmpty()) {
-            throw refusal(launcher.obstacle(wanted.getFirst()).orElseThrow());
+            throw LabException.refused(launcher.obstacle(wanted.getFirst()).orElseThrow());
         }
         try (var progress = options.session().progress(INTERRUPT_HINT)) {
             if (existing.isPresent()) {
@@ -90,8 +90,7 @@ final class IncidentStartCommand implements Callable<Integer> {
             } else if (existing.isPresent()) {
                 progress.note("Removing the existing lab.");
                 if (labctl.run(List.of("down")) != ExitCodes.OK) {
-                    throw new LabException(
-                            LabException.Kind.UNAVAILABLE, transcript.toString(UTF_8).strip());
+                    throw LabException.unavailable(transcript.toString(UTF_8).strip());
                 }
             }
             launcher.start(possible.get(chance.nextInt(possible.size())), name.isEmpty(), progress);
@@ -106,7 +105,7 @@ final class IncidentStartCommand implements Callable<Integer> {
         var machines = existing.filter(IncidentStartCommand::hasMachines);
         var driver = machines.map(it -> it.lab().driver()).orElse(LocalDriver.NAME);
         if (!options.requestedDriver().orElse(driver).equals(driver)) {
-            throw refusal(
+            throw LabException.refused(
                     machines.isPresent()
                             ? "this lab has machines: leave --driver out to use them, or add --seat"
                                     + " 1"
@@ -131,16 +130,12 @@ final class IncidentStartCommand implements Callable<Integer> {
         var reasonToKeep =
                 replace ? Optional.<String>empty() : new LabReplacementGuard(lab).reasonToKeep();
         if (reasonToKeep.isPresent()) {
-            throw refusal(
+            throw LabException.refused(
                     reasonToKeep.get()
                             + (hasMachines(lab)
                                     ? ": pass --replace to delete the data of their cluster; the"
                                             + " machines stay"
                                     : ": pass --replace to take the lab down, with all its data"));
         }
-    }
-
-    private static LabException refusal(String why) {
-        return new LabException(LabException.Kind.REFUSED, why);
     }
 }

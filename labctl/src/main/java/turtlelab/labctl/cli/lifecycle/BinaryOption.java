@@ -45,8 +45,7 @@ final class BinaryOption {
             return lab;
         }
         if (lab.folder().isRecorded()) {
-            throw new LabException(
-                    LabException.Kind.REFUSED,
+            throw LabException.refused(
                     "this lab runs another etcd: `labctl restart --binary %s` upgrades it"
                             .formatted(binary));
         }

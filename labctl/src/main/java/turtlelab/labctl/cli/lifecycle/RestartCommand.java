@@ -73,8 +73,7 @@ public final class RestartCommand extends NodeLifecycleCommand {
         engine.checkSettings(nodes);
         var obstacle = engine.upgradeObstacle(nodes);
         if (obstacle.isPresent() && !force) {
-            throw new LabException(
-                    LabException.Kind.REFUSED,
+            throw LabException.refused(
                     obstacle.get() + ". Nothing was stopped; --force tries it anyway");
         }
         obstacle.ifPresent(it -> progress.note("warning: " + it));

@@ -163,8 +163,7 @@ public final class UpCommand implements Callable<Integer> {
     }
 
     private static LabException leaderless() {
-        return new LabException(
-                LabException.Kind.UNHEALTHY,
+        return LabException.unhealthy(
                 "all nodes are running, but there is no leader: try `labctl status`, `labctl"
                         + " doctor`");
     }

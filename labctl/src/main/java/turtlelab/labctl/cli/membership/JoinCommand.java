@@ -289,8 +289,7 @@ public final class JoinCommand implements Callable<Integer> {
                 LearnerPromotion.of(joined, request.client(), Clock.SYSTEM)
                         .await(joined.id(), limit);
         if (why.isPresent()) {
-            throw new LabException(
-                    LabException.Kind.UNAVAILABLE,
+            throw LabException.unavailable(
                     "%x was not promoted after %d s: %s"
                             .formatted(joined.id(), limit.toSeconds(), why.get()));
         }

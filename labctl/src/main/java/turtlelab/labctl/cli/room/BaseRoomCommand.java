@@ -56,8 +56,7 @@ abstract class BaseRoomCommand implements Callable<Integer> {
     }
 
     final LabException closed() {
-        return new LabException(
-                LabException.Kind.UNAVAILABLE,
+        return LabException.unavailable(
                 "no room is open in %s: run `labctl room serve`, or go to its folder"
                         .formatted(options.folder().path().getParent()));
     }

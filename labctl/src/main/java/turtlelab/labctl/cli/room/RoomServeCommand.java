@@ -92,8 +92,7 @@ final class RoomServeCommand extends BaseRoomCommand {
     }
 
     private static void refuseSecond(TeacherCommand.Shown open) {
-        throw new LabException(
-                LabException.Kind.REFUSED,
+        throw LabException.refused(
                 "a room is open here already, at %s: see `labctl room show`, or end it by Ctrl-C"
                         .formatted(open.address()));
     }

@@ -108,8 +108,7 @@ public final class LabOptions {
     public LiveLab existing() {
         return find().orElseThrow(
                         () ->
-                                new LabException(
-                                        LabException.Kind.CONFIGURATION,
+                                LabException.invalid(
                                         NO_LAB.formatted(folder().path().getParent())
                                                 + seatHint()));
     }
@@ -180,8 +179,7 @@ public final class LabOptions {
         var lab = planned(count);
         if (folder().recorded().isEmpty()) {
             if (finder().hasOtherMachines(lab.lab())) {
-                throw new LabException(
-                        LabException.Kind.REFUSED,
+                throw LabException.refused(
                         "this folder has Vagrant machines: `labctl start` starts them, `labctl"
                                 + " down` destroys them; for a lab beside them add --seat 1");
             }

@@ -39,8 +39,7 @@ public final class NodeArguments {
                 .leader()
                 .orElseThrow(
                         () ->
-                                new LabException(
-                                        LabException.Kind.UNHEALTHY,
+                                LabException.unhealthy(
                                         "there is no leader: `labctl up` starts the nodes that are"
                                                 + " down"))
                 .node();

@@ -36,7 +36,7 @@ public final class NodeCountOption {
             return value();
         }
         if (!positional.matches("[0-9]{1,3}")) {
-            throw invalid(
+            throw LabException.invalid(
                     "'%s' is not a number of nodes; `labctl start %s` starts a single node"
                             .formatted(positional, positional));
         }
@@ -44,7 +44,8 @@ public final class NodeCountOption {
         count.filter(it -> it != number)
                 .ifPresent(
                         it -> {
-                            throw invalid("%d nodes or %d? Specify only one".formatted(number, it));
+                            throw LabException.invalid(
+                                    "%d nodes or %d? Specify only one".formatted(number, it));
                         });
         check(positional + " nodes", number);
         return Optional.of(number);
@@ -58,11 +59,8 @@ public final class NodeCountOption {
      */
     static void check(String source, int count) {
         if (!SUPPORTED.contains(count)) {
-            throw invalid(source + ": use 1, 3, 5 or 7; an even number tolerates no more failures");
+            throw LabException.invalid(
+                    source + ": use 1, 3, 5 or 7; an even number tolerates no more failures");
         }
-    }
-
-    private static LabException invalid(String message) {
-        return new LabException(LabException.Kind.CONFIGURATION, message);
     }
 }

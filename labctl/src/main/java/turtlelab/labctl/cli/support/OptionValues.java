@@ -40,6 +40,6 @@ public final class OptionValues {
 
     /** A usage error. */
     public static LabException invalid(String message) {
-        return new LabException(LabException.Kind.CONFIGURATION, message);
+        return LabException.invalid(message);
     }
 }

@@ -37,8 +37,7 @@ public final class SetOptions {
             return lab;
         }
         if (lab.folder().recorded().isPresent()) {
-            throw new LabException(
-                    LabException.Kind.REFUSED,
+            throw LabException.refused(
                     ("this lab exists with other settings: `labctl restart %s` changes them and"
                                     + " keeps its data")
                             .formatted(asArguments()));

@@ -121,8 +121,7 @@ final class CloudDnsClient {
                         .filter(it -> it.matches("[0-9]{1,9}"))
                         .map(it -> Duration.ofSeconds(Long.parseLong(it)));
         if (pause.isPresent() && pause.get().compareTo(MAX_RETRY_AFTER) > 0) {
-            throw new LabException(
-                    LabException.Kind.UNAVAILABLE,
+            throw LabException.unavailable(
                     "the DNS API %s: repeat the command in %d s"
                             .formatted(
                                     response.statusCode() == TOO_MANY_REQUESTS
@@ -141,8 +140,7 @@ final class CloudDnsClient {
             return body.path("result");
         }
         var request = response.request();
-        throw new LabException(
-                LabException.Kind.UNAVAILABLE,
+        throw LabException.unavailable(
                 "the DNS API refuses %s %s: %s"
                         .formatted(
                                 request.method(),

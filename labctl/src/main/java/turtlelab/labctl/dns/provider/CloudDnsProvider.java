@@ -82,8 +82,7 @@ public final class CloudDnsProvider implements DnsProvider {
                 }
             }
         }
-        throw new LabException(
-                LabException.Kind.CONFIGURATION,
+        throw LabException.invalid(
                 "the account %s has no zone '%s' and none above it".formatted(account, domain));
     }
 

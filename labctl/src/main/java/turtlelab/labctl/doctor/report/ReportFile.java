@@ -21,11 +21,12 @@ public record ReportFile(Path path) {
     public static ReportFile in(Path folder, String requested) {
         var file = requested.isEmpty() ? unused(folder) : folder.resolve(requested);
         if (exists(file)) {
-            throw invalid("%s exists: remove it, or name another file".formatted(file));
+            throw LabException.invalid(
+                    "%s exists: remove it, or name another file".formatted(file));
         }
         var parent = file.toAbsolutePath().resolveSibling("");
         if (!Files.isDirectory(parent) || !Files.isWritable(parent)) {
-            throw invalid(
+            throw LabException.invalid(
                     "cannot write to %s: name another file, as in --report /tmp/report.txt"
                             .formatted(parent));
         }
@@ -42,10 +43,6 @@ public record ReportFile(Path path) {
 
     private static boolean exists(Path file) {
         return Files.exists(file, LinkOption.NOFOLLOW_LINKS);
-    }
-
-    private static LabException invalid(String message) {
-        return new LabException(LabException.Kind.CONFIGURATION, message);
     }
 
     public void write(String text) {

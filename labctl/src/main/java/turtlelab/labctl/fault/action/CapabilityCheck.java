@@ -12,8 +12,7 @@ final class CapabilityCheck {
     static void require(LiveLab lab, DriverCapability capability) {
         var driver = lab.driver();
         if (!driver.capabilities().contains(capability)) {
-            throw new LabException(
-                    LabException.Kind.REFUSED,
+            throw LabException.refused(
                     "the driver '%s' cannot do this (it can: %s)"
                             .formatted(driver.name(), driver.capabilities()));
         }

@@ -24,8 +24,7 @@ public record KillFault(LiveLab lab, NodeSpec node) {
         lab.signal(node, Signal.KILL);
         if (!Deadline.in(TIMEOUT, lab.time())
                 .await(POLL_INTERVAL, () -> lab.process(node).isEmpty())) {
-            throw new LabException(
-                    LabException.Kind.UNAVAILABLE, node.name() + " is still running after SIGKILL");
+            throw LabException.unavailable(node.name() + " is still running after SIGKILL");
         }
     }
 }

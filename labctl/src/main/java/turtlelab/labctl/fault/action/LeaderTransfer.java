@@ -36,8 +36,7 @@ record LeaderTransfer(LiveLab lab) {
             lab.time().pause(RETRY_INTERVAL);
             status = probe.probeRoles();
         } while (!deadline.isOver());
-        throw new LabException(
-                LabException.Kind.UNHEALTHY,
+        throw LabException.unhealthy(
                 "leadership was not transferred (%s): see `labctl status`".formatted(problem));
     }
 

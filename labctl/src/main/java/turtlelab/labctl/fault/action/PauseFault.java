@@ -36,8 +36,7 @@ public record PauseFault(LiveLab lab, NodeSpec node) {
         boolean done =
                 Deadline.in(TIMEOUT, lab.time()).await(POLL_INTERVAL, () -> isGoneOr(paused));
         if (!done) {
-            throw new LabException(
-                    LabException.Kind.UNAVAILABLE,
+            throw LabException.unavailable(
                     "%s did not react to SIG%s".formatted(node.name(), signal));
         }
     }

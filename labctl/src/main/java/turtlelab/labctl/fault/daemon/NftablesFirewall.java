@@ -91,8 +91,7 @@ final class NftablesFirewall implements NodeUpdater.Injector<String> {
                 shell.map(it -> it.run(ShellCommand.of("nft", REMOVAL + wanted.orElse(""))))
                         .filter(it -> !it.succeeded());
         if (failed.isPresent()) {
-            throw new LabException(
-                    LabException.Kind.UNAVAILABLE,
+            throw LabException.unavailable(
                     "nft fails (%s): the node's machine needs the package nftables"
                             .formatted(failed.get().err().strip()));
         }

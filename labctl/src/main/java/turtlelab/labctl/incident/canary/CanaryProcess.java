@@ -49,8 +49,7 @@ public final class CanaryProcess {
         var arguments = values.stream().map(String::valueOf).toList();
         canary().launch(List.of(), ChildJvm.command(Canary.class.getName(), arguments));
         if (!canary().awaitReady(START_TIMEOUT, () -> Files.exists(readyFile()))) {
-            throw new LabException(
-                    LabException.Kind.UNAVAILABLE, "the canary does not start: see " + log());
+            throw LabException.unavailable("the canary does not start: see " + log());
         }
     }
 

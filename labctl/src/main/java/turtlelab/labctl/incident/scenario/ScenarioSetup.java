@@ -115,8 +115,7 @@ public final class ScenarioSetup {
     }
 
     private static LabException failed(String what) {
-        return new LabException(
-                LabException.Kind.UNAVAILABLE,
+        return LabException.unavailable(
                 "incident setup timed out waiting for %s: see `labctl doctor`, and retry"
                         .formatted(what));
     }

@@ -63,8 +63,7 @@ public final class AddNodeAction {
         lab.faultDaemon().requireFullSpeed("a new member would not catch up in time");
         var nodes = lab.lab().nodes();
         if (nodes.stream().anyMatch(node -> node.name().equals(name))) {
-            throw new LabException(
-                    LabException.Kind.REFUSED,
+            throw LabException.refused(
                     "this lab has a node '%s' already: name another".formatted(name));
         }
         var status = new ClusterProbe(lab).settle();
@@ -75,8 +74,7 @@ public final class AddNodeAction {
                         .map(NodeReport::node)
                         .orElseThrow(
                                 () ->
-                                        new LabException(
-                                                LabException.Kind.REFUSED,
+                                        LabException.refused(
                                                 "the cluster has no leader, so no member can be"
                                                         + " added: see `labctl status`"));
         var changer = new MemberEditor(lab, lab.client(leader));
@@ -140,15 +138,13 @@ public final class AddNodeAction {
                         : QuorumGuard.addVoter(voters);
         switch (verdict) {
             case QuorumVerdict.Refused(var reason, var fix) ->
-                    throw new LabException(
-                            LabException.Kind.REFUSED,
+                    throw LabException.refused(
                             "adding a member now could cost the quorum. %s Instead: %s."
                                     .formatted(reason, fix));
             case QuorumVerdict.Allowed(var _, var warning) -> warning.ifPresent(progress::note);
         }
         if (!status.isHealthy()) {
-            throw new LabException(
-                    LabException.Kind.REFUSED,
+            throw LabException.refused(
                     "a node is added to a healthy cluster only: see `labctl status`");
         }
     }

@@ -78,7 +78,7 @@ public record DataSwapAction(LiveLab lab, ProgressReporter progress) {
 
     private static void require(boolean condition, String fix) {
         if (!condition) {
-            throw new LabException(LabException.Kind.REFUSED, "--data-from: " + fix);
+            throw LabException.refused("--data-from: " + fix);
         }
     }
 }

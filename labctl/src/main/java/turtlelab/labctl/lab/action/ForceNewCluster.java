@@ -24,8 +24,7 @@ public record ForceNewCluster(LiveLab lab, ProgressReporter progress, Duration t
      */
     public void run(List<NodeSpec> nodes) throws InterruptedException {
         if (nodes.size() != 1) {
-            throw new LabException(
-                    LabException.Kind.CONFIGURATION,
+            throw LabException.invalid(
                     "--force-new-cluster is for one node: name the one with the newest data");
         }
         checkNoneRuns();
@@ -51,8 +50,7 @@ public record ForceNewCluster(LiveLab lab, ProgressReporter progress, Duration t
                         .map(NodeSpec::name)
                         .toList();
         if (!running.isEmpty()) {
-            throw new LabException(
-                    LabException.Kind.REFUSED,
+            throw LabException.refused(
                     "a new cluster is forced only while no node runs: `labctl stop %s` first"
                             .formatted(String.join(" ", running)));
         }

@@ -103,8 +103,7 @@ public final class HealthWaiter {
                         !lab.faultDaemon().isRelayPortClosed(node, address, lab.lab().ports())
                                 || lab.process(node).isEmpty();
         if (!Deadline.in(timeout, lab.time()).await(MIN_INTERVAL, isOver)) {
-            throw new LabException(
-                    LabException.Kind.UNAVAILABLE,
+            throw LabException.unavailable(
                     "the relay did not open the peer port of %s: see %s"
                             .formatted(node.name(), lab.faultDaemon().log()));
         }
@@ -138,9 +137,7 @@ public final class HealthWaiter {
             case STOPPED, UNPROVISIONED, REMOVED -> progress.stage(name, "exited");
             case HEALTHY -> progress.stage(name, "healthy");
             case UNHEALTHY -> progress.stage(name, "waiting for a leader");
-            case CORRUPT ->
-                    throw new LabException(
-                            LabException.Kind.UNHEALTHY, name + " runs, but " + report.reason());
+            case CORRUPT -> throw LabException.unhealthy(name + " runs, but " + report.reason());
             case UNREACHABLE -> progress.stage(name, "starting");
             case PAUSED -> progress.stage(name, "paused");
         }
@@ -168,8 +165,7 @@ public final class HealthWaiter {
         if (nonMemberFix.isEmpty() && lab.driver() instanceof MachineDriver machines) {
             var diagnosis = MachineDiagnosis.of(machines.shell(node));
             if (!diagnosis.isEmpty()) {
-                return new LabException(
-                        LabException.Kind.UNAVAILABLE,
+                return LabException.unavailable(
                         diagnosis.explain(node.name() + " died right after its start"));
             }
         }
@@ -178,8 +174,7 @@ public final class HealthWaiter {
                 logTail(node).stream()
                         .map(line -> "  " + line)
                         .collect(Collectors.joining(System.lineSeparator()));
-        return new LabException(
-                LabException.Kind.UNAVAILABLE,
+        return LabException.unavailable(
                 "%s died right after its start (%s); its log, %s, ends:%n%s"
                         .formatted(
                                 node.name(),
@@ -204,8 +199,7 @@ public final class HealthWaiter {
                 probe.reports().stream()
                         .map(this::explain)
                         .collect(Collectors.joining(System.lineSeparator()));
-        return new LabException(
-                LabException.Kind.UNHEALTHY,
+        return LabException.unhealthy(
                 ("the cluster is not healthy after %d s:%n%s%s%n%s"
                                 + "Try `labctl status`, `labctl doctor`.")
                         .formatted(timeout.toSeconds(), quorumShortfall(probe), why, split));

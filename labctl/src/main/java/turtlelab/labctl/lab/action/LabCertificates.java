@@ -16,8 +16,7 @@ public record LabCertificates(LiveLab lab) {
     /** All certificate subjects, nodes first. */
     public List<CertSubject> subjects() {
         if (!lab.authority().exists()) {
-            throw new LabException(
-                    LabException.Kind.CONFIGURATION,
+            throw LabException.invalid(
                     "this lab has no certificates: run `labctl up --tls`, or `labctl certs"
                             + " create`");
         }
@@ -32,8 +31,7 @@ public record LabCertificates(LiveLab lab) {
         var all = subjects();
         for (var name : names) {
             if (all.stream().noneMatch(it -> it.matches(name))) {
-                throw new LabException(
-                        LabException.Kind.CONFIGURATION,
+                throw LabException.invalid(
                         "no certificate is called '%s': see `labctl certs show`".formatted(name));
             }
         }

@@ -103,8 +103,7 @@ public final class ReplaceAction {
                 .or(() -> others(status, node).stream().filter(NodeReport::isActive).findFirst())
                 .orElseThrow(
                         () ->
-                                new LabException(
-                                        LabException.Kind.REFUSED,
+                                LabException.refused(
                                         ("no other member of the cluster is there to take %s's data"
                                              + " from: see `labctl status`, and start the others"
                                              + " with `labctl up`")
@@ -142,8 +141,7 @@ public final class ReplaceAction {
                         .toList();
         if (QuorumGuard.remove(membership.count(up), up.contains(node))
                 instanceof QuorumVerdict.Refused(var reason, var fix)) {
-            throw new LabException(
-                    LabException.Kind.REFUSED,
+            throw LabException.refused(
                     "replacing %s now could cost the quorum. %s Instead: %s."
                             .formatted(node.name(), reason, fix));
         }

@@ -59,8 +59,7 @@ record ReservedSubnet(String prefix, ServerSocket held) implements AutoCloseable
     }
 
     private static LabException none() {
-        return new LabException(
-                LabException.Kind.CONFIGURATION,
+        return LabException.invalid(
                 ("no loopback network is free for a temporary lab: port %d or %d is in use on every"
                                 + " address")
                         .formatted(Ports.STANDARD.client(), Ports.STANDARD.peer()));

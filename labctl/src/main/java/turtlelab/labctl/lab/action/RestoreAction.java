@@ -68,8 +68,7 @@ public final class RestoreAction {
 
     private void checkNew() {
         if (!isPossibleOn(lab.driver())) {
-            throw new LabException(
-                    LabException.Kind.CONFIGURATION,
+            throw LabException.invalid(
                     "--from is not possible on the driver %s; use local, netns or vagrant"
                             .formatted(lab.driver().name()));
         }
@@ -113,6 +112,6 @@ public final class RestoreAction {
     }
 
     static LabException refused(String why) {
-        return new LabException(LabException.Kind.REFUSED, "--from creates a new lab, and " + why);
+        return LabException.refused("--from creates a new lab, and " + why);
     }
 }

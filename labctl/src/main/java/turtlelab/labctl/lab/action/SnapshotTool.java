@@ -99,6 +99,6 @@ record SnapshotTool(LiveLab lab, Path file, long bumpedRevisions) {
     }
 
     private static LabException failure(String why) {
-        return new LabException(LabException.Kind.CONFIGURATION, "--from: " + why);
+        return LabException.invalid("--from: " + why);
     }
 }

@@ -97,8 +97,7 @@ public final class StartAction {
                         .sorted()
                         .collect(Collectors.joining(", "));
         if (!missing.isEmpty()) {
-            throw new LabException(
-                    LabException.Kind.REFUSED,
+            throw LabException.refused(
                     "not provisioned yet: %s. No daemon starts before all are: run `labctl up`."
                             .formatted(missing));
         }
@@ -114,8 +113,7 @@ public final class StartAction {
         for (var node : nodes) {
             var process = found.get(node);
             if (process != null && process.paused()) {
-                throw new LabException(
-                        LabException.Kind.REFUSED,
+                throw LabException.refused(
                         "%s is paused: run `labctl resume %s`".formatted(node.name(), node.name()));
             }
         }

@@ -41,8 +41,7 @@ public final class StopAction {
         var stillRunning = stop(nodes);
         if (!stillRunning.isEmpty()) {
             var names = stillRunning.stream().map(NodeSpec::name).collect(Collectors.joining(" "));
-            throw new LabException(
-                    LabException.Kind.UNAVAILABLE,
+            throw LabException.unavailable(
                     "still running %d s after SIGTERM: %s. `labctl kill %s` ends them at once."
                             .formatted(timeout.toSeconds(), names, names));
         }
@@ -53,8 +52,7 @@ public final class StopAction {
         var stillRunning = stop(nodes);
         var left = stillRunning.stream().filter(node -> !kill(node)).toList();
         if (!left.isEmpty()) {
-            throw new LabException(
-                    LabException.Kind.UNAVAILABLE,
+            throw LabException.unavailable(
                     "cannot be killed: " + left.stream().map(NodeSpec::name).toList());
         }
     }

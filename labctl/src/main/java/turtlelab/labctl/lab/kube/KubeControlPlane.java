@@ -71,8 +71,7 @@ public final class KubeControlPlane {
             prepare(options.port.orElse(port()));
             apiserver.start(program, apiserverFlags(options.flags));
         } else if (!options.flags.isEmpty() || options.port.orElse(port()) != port()) {
-            throw new LabException(
-                    LabException.Kind.REFUSED,
+            throw LabException.refused(
                     "kube-apiserver is running: `labctl kube down` first, which keeps its objects");
         }
         await(apiserver, "/readyz", deadline, progress);
@@ -96,14 +95,13 @@ public final class KubeControlPlane {
 
     private void prepare(int port) throws InterruptedException {
         if (new ClusterProbe(lab).settle().leader().isEmpty()) {
-            throw new LabException(
-                    LabException.Kind.UNHEALTHY,
+            throw LabException.unhealthy(
                     "the lab has no leader: run `labctl up`, or see `labctl status`");
         }
         var check =
                 new PortCheck(apiserver.name(), host(), port).check("choose another with --port");
         if (check.isProblem()) {
-            throw new LabException(LabException.Kind.REFUSED, check.what() + ": " + check.fix());
+            throw LabException.refused(check.what() + ": " + check.fix());
         }
         lab.folder().save(SAVED_PORT, String.valueOf(port));
         credentials.create(host(), port);
@@ -147,8 +145,7 @@ public final class KubeControlPlane {
         for (var error = probe(path, tls); error.isPresent(); error = probe(path, tls)) {
             program.requireRunning();
             if (deadline.isOver()) {
-                throw new LabException(
-                        LabException.Kind.UNHEALTHY,
+                throw LabException.unhealthy(
                         "%s runs, but is not ready (%s): see %s and `labctl status`"
                                 .formatted(program.name(), error.get(), program.log()));
             }

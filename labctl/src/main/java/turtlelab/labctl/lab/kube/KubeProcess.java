@@ -29,8 +29,7 @@ record KubeProcess(String name, Path home) {
                 .map(Path::toAbsolutePath)
                 .orElseThrow(
                         () ->
-                                new LabException(
-                                        LabException.Kind.CONFIGURATION,
+                                LabException.invalid(
                                         ("no %s on the PATH: get it (for Linux only) from"
                                              + " https://kubernetes.io/releases/download/, or from"
                                              + " conda-forge's package kubernetes-server")
@@ -54,8 +53,7 @@ record KubeProcess(String name, Path home) {
     void requireRunning() throws IOException {
         if (process().isEmpty()) {
             try (var lines = Files.lines(log(), StandardCharsets.ISO_8859_1)) {
-                throw new LabException(
-                        LabException.Kind.UNAVAILABLE,
+                throw LabException.unavailable(
                         "%s exited; its log, %s, ends:%n  %s"
                                 .formatted(
                                         name,

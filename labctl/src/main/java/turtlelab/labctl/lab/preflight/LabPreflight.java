@@ -73,9 +73,7 @@ public record LabPreflight(LiveLab lab) {
     public static void requireNoProblems(List<Diagnostic> findings) {
         var problems = findings.stream().filter(Diagnostic::isProblem).toList();
         if (!problems.isEmpty()) {
-            throw new LabException(
-                    LabException.Kind.REFUSED,
-                    "nothing was started:%n%s".formatted(format(problems)));
+            throw LabException.refused("nothing was started:%n%s".formatted(format(problems)));
         }
     }
 

@@ -82,8 +82,7 @@ public record LabRegistry(Path shared) {
                         .findFirst()
                         .map(it -> "take --seat " + it)
                         .orElse("take one down");
-        throw new LabException(
-                LabException.Kind.REFUSED,
+        throw LabException.refused(
                 "seat %s is taken by %s in %s: %s; `labctl labs` lists all"
                         .formatted(seat, holder.user(), holder.descriptor().home(), fix));
     }

@@ -49,7 +49,7 @@ public record LabStatus(List<NodeReport> reports, Optional<ClusterSplit> split) 
     /** Throws a {@link LabException} with cause and repair if the nodes do not form one cluster. */
     public void requireOneCluster() {
         if (split.isPresent()) {
-            throw new LabException(LabException.Kind.UNHEALTHY, split.get().toString());
+            throw LabException.unhealthy(split.get().toString());
         }
     }
 
