@@ -21,6 +21,13 @@ final class ExitErrors {
                             + " removed from the cluster|^Terminating due to java");
     private static final Pattern ERROR = Pattern.compile("] ERROR |\"level\":\"error\"");
     private static final Pattern TIME = Pattern.compile("\\d\\d:\\d\\d:\\d\\d");
+
+    /** Notices of the launcher and the JVM, and the stack trace of a warning. */
+    private static final Pattern HARMLESS =
+            Pattern.compile(
+                    "^(\\s|$|\\[?WARNING|NOTE: |Picked up |building |Caused by:"
+                            + " |[a-z]+\\.[\\w.$]+(: |$))");
+
     private static final Pattern TEXT_HEADER =
             Pattern.compile("^\\S+ \\[[^]]*] [A-Z]+ \\w+ - |^\\S+ \\S+ [A-Z] \\| ");
 
@@ -45,7 +52,11 @@ final class ExitErrors {
                 .filter(FATAL.asPredicate())
                 .findFirst()
                 .or(() -> lastEvent.filter(ERROR.asPredicate()))
-                .or(() -> untimed.stream().filter(it -> isOwnOutput && !it.isBlank()).findFirst())
+                .or(
+                        () ->
+                                untimed.stream()
+                                        .filter(it -> isOwnOutput && !HARMLESS.matcher(it).find())
+                                        .findFirst())
                 .map(ExitErrors::message);
     }
 

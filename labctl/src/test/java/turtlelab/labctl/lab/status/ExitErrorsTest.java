@@ -42,6 +42,9 @@ class ExitErrorsTest {
     void aNodeThatWasStoppedOrKilledHasNone() {
         assertThat(find()).isEmpty();
         assertThat(find(START, STOP)).isEmpty();
+        assertThat(find(START, STOP, "NOTE: Picked up JDK_JAVA_OPTIONS: -Dx")).isEmpty();
+        assertThat(find(START, HEAD + "WARN Peer - lost", "java.io.IOException: reset", "\tat x"))
+                .isEmpty();
         assertThat(find(START, HEAD + "ERROR Node - " + REMOVED, START)).isEmpty();
         assertThat(find(START, HEAD + "ERROR Api - a range could not be sent", STOP)).isEmpty();
         assertThat(ExitErrors.find(List.of(START, "Stopped turtled.service."), false)).isEmpty();
