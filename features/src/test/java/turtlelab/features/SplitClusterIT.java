@@ -137,7 +137,8 @@ class SplitClusterIT {
     private void repair() throws Exception {
         var fix =
                 lab.output().lines().filter(it -> it.startsWith("fix: ")).findFirst().orElseThrow();
-        for (var command : Pattern.compile("`labctl ([^`]+)`").matcher(fix).results().toList()) {
+        for (var command :
+                Pattern.compile("`\\S*labctl ([^`]+)`").matcher(fix).results().toList()) {
             lab.succeed(command.group(1).replace("FILE", "s.db"));
         }
         assertThat(lab.succeed("status")).doesNotContain("removed");
