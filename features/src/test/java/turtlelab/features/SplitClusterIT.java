@@ -107,9 +107,9 @@ class SplitClusterIT {
     }
 
     private void split(Mistake mistake, List<Integer> nodes) throws Exception {
-        lab.script(
-                "labctl up; labctl ctl put kept yes; labctl ctl --endpoints %s.2:2379 snapshot save s.db; labctl stop"
-                        .formatted(NETWORK));
+        lab.script("labctl up; labctl ctl put kept yes");
+        lab.succeed("ctl --endpoints %s.2:2379 snapshot save s.db".formatted(NETWORK));
+        lab.succeed("stop");
         for (int node : nodes) {
             lab.script(
                     mistake.script.formatted(

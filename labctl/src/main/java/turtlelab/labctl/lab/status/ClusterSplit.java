@@ -63,7 +63,7 @@ public record ClusterSplit(
                                 .orElseGet(() -> describeLeaders(clusters));
         clusters.sort(
                 Comparator.comparing((List<Node> it) -> leaders(it).isEmpty())
-                        .thenComparing(it -> -it.size()));
+                        .thenComparingInt(it -> -it.size()));
         var repair = twins.isPresent() ? RESTORE_AGAIN : describeReplacing(clusters);
         return Optional.of(
                 new ClusterSplit(

@@ -59,8 +59,8 @@ public record NodeReport(
     NodeReport asCorrupt() {
         return with(
                 NodeHealth.CORRUPT,
-                "its data differs from the others', and it rejects requests: run `labctl replace %s`"
-                        .formatted(node.name()));
+                "its data differs from the others', and it rejects requests: "
+                        + "run `labctl replace %s`".formatted(node.name()));
     }
 
     /** Reclassifies an unhealthy node that is not a member of the cluster. */
@@ -85,8 +85,10 @@ public record NodeReport(
 
     /** What to do about a node that {@link #hasFailed}. */
     public String failureFix() {
-        return "remove the cause and run `labctl start %1$s`; if it is the node's data, run `labctl replace %1$s`"
-                .formatted(node.name());
+        var fix =
+                "remove the cause and run `labctl start %1$s`; if it is the node's data, run"
+                        + " `labctl replace %1$s`";
+        return fix.formatted(node.name());
     }
 
     /** Its term; 0 if unknown. */

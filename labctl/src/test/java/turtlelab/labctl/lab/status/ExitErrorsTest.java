@@ -31,10 +31,8 @@ class ExitErrorsTest {
     void bothLogFormatsOfEtcdAreRead() {
         assertThat(find("2026-01-02 03:04:05.6 C | etcdmain: bind: in use"))
                 .contains("etcdmain: bind: in use");
-        assertThat(
-                        find(
-                                "{\"level\":\"fatal\",\"ts\":\"03:04:05\",\"msg\":\"failed\",\"error\":\"why\"}"))
-                .contains("failed: why");
+        var json = "{'level':'fatal','ts':'03:04:05','msg':'failed','error':'why'}";
+        assertThat(find(json.replace('\'', '"'))).contains("failed: why");
         assertThat(find("panic: tocommit(9)", "", "goroutine 1")).contains("panic: tocommit(9)");
     }
 
