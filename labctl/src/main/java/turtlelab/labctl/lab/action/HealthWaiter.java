@@ -74,6 +74,7 @@ public final class HealthWaiter {
             }
             rounds = 0;
             if (deadline.isOver()) {
+                new ClusterProbe(lab).probeRoles().requireOneCluster(); // the better explanation
                 throw timedOut(probe);
             }
             lab.time()
@@ -193,16 +194,15 @@ public final class HealthWaiter {
                 : panic;
     }
 
-    private LabException timedOut(LabStatus probe) throws InterruptedException {
-        var split = new ClusterProbe(lab).probeRoles().split().map("%s%n"::formatted).orElse("");
+    private LabException timedOut(LabStatus probe) {
         var why =
                 probe.reports().stream()
                         .map(this::explain)
                         .collect(Collectors.joining(System.lineSeparator()));
         return LabException.unhealthy(
-                ("the cluster is not healthy after %d s:%n%s%s%n%s"
+                ("the cluster is not healthy after %d s:%n%s%s%n"
                                 + "Try `labctl status`, `labctl doctor`.")
-                        .formatted(timeout.toSeconds(), quorumShortfall(probe), why, split));
+                        .formatted(timeout.toSeconds(), quorumShortfall(probe), why));
     }
 
     /** Members outside the lab count towards quorum too, and labctl does not start them. */

@@ -56,11 +56,12 @@ public record ClusterSplit(
         if (clusters.size() < 2 && twins.isEmpty()) {
             return Optional.empty();
         }
-        var cause =
-                byId.size() > 1
-                        ? describeIds(byId)
-                        : twins.map(ClusterSplit::describeTwins)
-                                .orElseGet(() -> describeLeaders(clusters));
+        var causes = new ArrayList<String>();
+        if (byId.size() > 1) {
+            causes.add(describeIds(byId));
+        }
+        twins.ifPresent(it -> causes.add(describeTwins(it)));
+        var cause = causes.isEmpty() ? describeLeaders(clusters) : String.join(". ", causes);
         clusters.sort(
                 Comparator.comparing((List<Node> it) -> leaders(it).isEmpty())
                         .thenComparingInt(it -> -it.size()));
