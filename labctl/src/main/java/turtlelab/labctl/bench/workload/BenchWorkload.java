@@ -5,6 +5,9 @@ import java.time.Duration;
 /** A workload to be measured. */
 public interface BenchWorkload {
 
+    /** Each client sends this many however short the run, since a busy machine can use it up. */
+    int MIN_REQUESTS = 2;
+
     /** The name in the report. */
     String name();
 

@@ -34,7 +34,8 @@ public record FanOutWorkload(int watches, int streams) implements BenchWorkload 
             var benchHistogram = new BenchHistogram();
             long start = System.nanoTime();
             long before = watchers.responses();
-            while (System.nanoTime() - start < length.toNanos()) {
+            while (benchHistogram.count() < MIN_REQUESTS
+                    || System.nanoTime() - start < length.toNanos()) {
                 long sent = System.nanoTime();
                 kv.withDeadlineAfter(CALL_SECONDS, TimeUnit.SECONDS).put(put);
                 watchers.awaitResponses(before + watches * (benchHistogram.count() + 1));

@@ -82,6 +82,7 @@ final class HttpLoadLoop implements AutoCloseable {
 
         private final URI node;
         private long sent;
+        private long attempts;
 
         Client(URI node) {
             this.node = node;
@@ -114,21 +115,28 @@ final class HttpLoadLoop implements AutoCloseable {
             if (connected.isSuccess()) {
                 next(connected.channel());
             } else {
+                attempts++;
                 failed();
             }
         }
 
         void next(Channel channel) {
             sent = System.nanoTime();
-            if (sent - start >= lengthNanos) {
+            if (isOver()) {
                 done.countDown();
                 sent = 0;
                 var _ = channel.close();
             } else {
+                attempts++;
                 var _ =
                         channel.writeAndFlush(
                                 load.request(started.getAndIncrement(), node.getAuthority()));
             }
+        }
+
+        private boolean isOver() {
+            return attempts >= BenchWorkload.MIN_REQUESTS
+                    && System.nanoTime() - start >= lengthNanos;
         }
 
         void onResponse(int status) {
@@ -147,7 +155,7 @@ final class HttpLoadLoop implements AutoCloseable {
 
         private void failed() {
             errors.incrementAndGet();
-            if (System.nanoTime() - start >= lengthNanos) {
+            if (isOver()) {
                 done.countDown();
             } else {
                 var _ = loop.schedule(this::connect, ERROR_BACKOFF_MILLIS, TimeUnit.MILLISECONDS);

@@ -75,6 +75,7 @@ public record KeepAliveWorkload(int clients) implements BenchWorkload {
         private final LeaseKeepAliveRequest request;
         private final StreamObserver<LeaseKeepAliveRequest> requests;
         private long sent;
+        private long count;
 
         Client(Run run, long lease, LeaseGrpc.LeaseStub node) {
             this.run = run;
@@ -84,7 +85,7 @@ public record KeepAliveWorkload(int clients) implements BenchWorkload {
 
         void next() {
             sent = System.nanoTime();
-            if (run.isOver(sent)) {
+            if (count++ >= MIN_REQUESTS && run.isOver(sent)) {
                 requests.onCompleted();
                 run.done.countDown();
             } else {

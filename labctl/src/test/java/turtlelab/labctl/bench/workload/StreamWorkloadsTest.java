@@ -56,7 +56,9 @@ class StreamWorkloadsTest {
     void aFanOutCountsEveryDeliveredEvent() throws InterruptedException {
         var loadResult = new FanOutWorkload(50, 3).run(urls(), SHORT);
         assertThat(watches).hasSize(50);
-        assertThat(loadResult.perSecond()).isBetween(1.0, 50.0 * puts.get() / 0.3);
+        assertThat(loadResult.perSecond())
+                .isPositive()
+                .isLessThanOrEqualTo(50.0 * puts.get() / 0.3);
         assertThat(loadResult.p50Nanos()).isPositive();
         assertThat(loadResult.errors()).isZero();
     }
@@ -65,7 +67,7 @@ class StreamWorkloadsTest {
     void everyClientKeepsItsOwnLeaseAlive() throws InterruptedException {
         var loadResult = new KeepAliveWorkload(8).run(urls(), SHORT);
         assertThat(keepAlives.get()).isGreaterThan(8);
-        assertThat(loadResult.perSecond()).isBetween(1.0, keepAlives.get() / 0.3);
+        assertThat(loadResult.perSecond()).isPositive().isLessThanOrEqualTo(keepAlives.get() / 0.3);
         assertThat(loadResult.errors()).isZero();
     }
 

@@ -17,8 +17,8 @@ import turtlelab.common.tls.Tls;
 
 class V2WorkloadTest {
 
-    private static final double SECONDS = 0.6;
-    private static final Duration SHORT = Duration.ofMillis((long) (SECONDS * 1000));
+    /** Over before any client has connected, as any run can be on a busy machine. */
+    private static final Duration SHORT = Duration.ofNanos(1);
 
     private final AtomicLong sets = new AtomicLong();
     private final AtomicLong gets = new AtomicLong();
@@ -40,11 +40,17 @@ class V2WorkloadTest {
     @Test
     void everySetIsAFormAndCounted() throws InterruptedException {
         var loadResult = run(true);
-        assertThat(sets.get()).isPositive();
+        assertThat(sets).hasValue(8 * BenchWorkload.MIN_REQUESTS);
         assertThat(gets.get()).isZero();
-        assertThat(loadResult.perSecond()).isBetween(1.0, sets.get() / SECONDS);
+        assertThat(loadResult.perSecond()).isPositive();
         assertThat(loadResult.p50Nanos()).isPositive();
         assertThat(loadResult.errors()).isZero();
+    }
+
+    @Test
+    void theRateIsThatOfTheWholeRun() throws InterruptedException {
+        var loadResult = run(true, Duration.ofMillis(500));
+        assertThat(loadResult.perSecond()).isPositive().isLessThanOrEqualTo(sets.get() / 0.5);
     }
 
     @Test
@@ -74,8 +80,12 @@ class V2WorkloadTest {
     }
 
     private LoadResult run(boolean writing) throws InterruptedException {
+        return run(writing, SHORT);
+    }
+
+    private LoadResult run(boolean writing, Duration length) throws InterruptedException {
         var url = "http://127.2.12.3:" + server.getAddress().getPort();
-        return new V2Workload(8, writing).run(new BenchTargets(List.of(url), Tls.NONE), SHORT);
+        return new V2Workload(8, writing).run(new BenchTargets(List.of(url), Tls.NONE), length);
     }
 
     /** Status 0 closes the connection. */
