@@ -126,7 +126,7 @@
       <!-- For installed packages; a checkout reads the folder itself. -->
       <resource>
         <directory>lessons</directory>
-        <targetPath>turtlelab/labctl/lesson/lessons</targetPath>
+        <targetPath>turtlelab/labctl/teach/lesson/lessons</targetPath>
       </resource>
     </resources>
     <plugins>

@@ -58,7 +58,7 @@ import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.setting.LabSettings;
 import turtlelab.labctl.slowmotion.RaftEventSources;
 import turtlelab.labctl.slowmotion.TimeController;
-import turtlelab.labctl.view.source.LabMonitor;
+import turtlelab.labctl.teach.view.source.LabMonitor;
 
 /** Tests on three real nodes whose clock is slowed, paused and stepped manually. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

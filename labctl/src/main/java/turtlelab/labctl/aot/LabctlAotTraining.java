@@ -23,7 +23,7 @@ import turtlelab.labctl.client.NodeResult;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lesson.LessonTraining;
+import turtlelab.labctl.teach.lesson.LessonTraining;
 
 /**
  * The training run that executes the most common commands in a temporary folder. The classes it

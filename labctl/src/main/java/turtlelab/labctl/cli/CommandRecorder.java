@@ -13,8 +13,8 @@ import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lesson.CommandCapture;
 import turtlelab.labctl.provider.CliSession;
+import turtlelab.labctl.teach.lesson.CommandCapture;
 
 /** A wrapper that runs a command, and records it if a lesson or an incident needs that. */
 final class CommandRecorder {

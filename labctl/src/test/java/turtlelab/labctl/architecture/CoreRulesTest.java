@@ -71,11 +71,11 @@ class CoreRulesTest {
                                 .filter(it -> it.matches("(labctl|features)/(?!lab/status/).*")))
                 .containsExactly(
                         "labctl/cli/lifecycle/RestartCommand",
-                        "labctl/incident/scenario/SlowLeaderScenario",
-                        "labctl/incident/scenario/SplitBootstrapScenario",
-                        "labctl/lesson/LabObserver",
-                        "labctl/view/source/NodeHealthTracker",
-                        "labctl/view/source/NodeWatcher");
+                        "labctl/teach/incident/scenario/SlowLeaderScenario",
+                        "labctl/teach/incident/scenario/SplitBootstrapScenario",
+                        "labctl/teach/lesson/LabObserver",
+                        "labctl/teach/view/source/NodeHealthTracker",
+                        "labctl/teach/view/source/NodeWatcher");
     }
 
     @Test

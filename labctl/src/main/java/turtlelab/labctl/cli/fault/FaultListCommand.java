@@ -21,9 +21,9 @@ import turtlelab.labctl.fault.SupportedFaults;
 import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.schedule.RandomScript;
 import turtlelab.labctl.fault.schedule.ScriptCatalog;
-import turtlelab.labctl.incident.IncidentStore;
 import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.render.TerminalTable;
+import turtlelab.labctl.teach.incident.IncidentStore;
 
 /** {@code labctl fault list}. */
 @Command(

@@ -9,8 +9,8 @@ import turtlelab.common.base.Json;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.fault.model.InvalidFaultException;
-import turtlelab.labctl.incident.IncidentSession;
-import turtlelab.labctl.incident.IncidentStore;
+import turtlelab.labctl.teach.incident.IncidentSession;
+import turtlelab.labctl.teach.incident.IncidentStore;
 
 /** A helper of the incident commands that finds the open incident and prints it. */
 record IncidentConsole(LabOptions options, boolean json) {

@@ -7,11 +7,11 @@ import turtlelab.classroom.incident.AttemptRecord;
 import turtlelab.classroom.incident.Incident;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.support.ExitCodes;
-import turtlelab.labctl.incident.IncidentLauncher;
-import turtlelab.labctl.incident.IncidentStore;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Signal;
 import turtlelab.labctl.render.ProgressReporter;
+import turtlelab.labctl.teach.incident.IncidentLauncher;
+import turtlelab.labctl.teach.incident.IncidentStore;
 
 /** A test run of one incident in a lab that does not exist yet; it cleans up afterwards. */
 record IncidentSelfCheck(LiveLab lab, ScopedLabctl labctl) {

@@ -20,10 +20,10 @@ import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.dns.DnsRegistration;
 import turtlelab.labctl.fault.MachineReset;
-import turtlelab.labctl.incident.IncidentLauncher;
-import turtlelab.labctl.incident.LabReplacementGuard;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.teach.incident.IncidentLauncher;
+import turtlelab.labctl.teach.incident.LabReplacementGuard;
 
 /** {@code labctl incident start}. */
 @Command(

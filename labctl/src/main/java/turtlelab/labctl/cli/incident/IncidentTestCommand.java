@@ -14,9 +14,9 @@ import turtlelab.classroom.incident.Incident;
 import turtlelab.classroom.incident.IncidentCatalog;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
-import turtlelab.labctl.incident.scenario.IncidentScenario;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.action.TemporaryLab;
+import turtlelab.labctl.teach.incident.scenario.IncidentScenario;
 
 /** {@code labctl incident test}. */
 @Command(

@@ -11,11 +11,11 @@ import java.util.Map;
 import turtlelab.common.base.StdStreams;
 import turtlelab.labctl.cli.support.CommandInvoker;
 import turtlelab.labctl.cli.support.LabOptions;
-import turtlelab.labctl.incident.scenario.LabctlInvoker;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.Seat;
 import turtlelab.labctl.provider.CliSession;
 import turtlelab.labctl.render.Terminal;
+import turtlelab.labctl.teach.incident.scenario.LabctlInvoker;
 
 /** A runner of labctl commands on one lab, which ignores variables that point to other clusters. */
 record ScopedLabctl(CommandInvoker invoker, CliSession session) implements LabctlInvoker {

@@ -28,12 +28,12 @@ import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lab.Engine;
-import turtlelab.labctl.lesson.BuiltInLessons;
-import turtlelab.labctl.lesson.LessonController;
-import turtlelab.labctl.lesson.LessonSession;
-import turtlelab.labctl.lesson.LessonTarget;
-import turtlelab.labctl.lesson.ProgressStore;
 import turtlelab.labctl.provider.CliSession;
+import turtlelab.labctl.teach.lesson.BuiltInLessons;
+import turtlelab.labctl.teach.lesson.LessonController;
+import turtlelab.labctl.teach.lesson.LessonSession;
+import turtlelab.labctl.teach.lesson.LessonTarget;
+import turtlelab.labctl.teach.lesson.ProgressStore;
 
 /** The base class of the {@code labctl lesson} commands. */
 abstract class BaseLessonCommand implements Callable<Integer> {

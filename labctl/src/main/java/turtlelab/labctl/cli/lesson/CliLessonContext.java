@@ -18,8 +18,8 @@ import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
-import turtlelab.labctl.lesson.LessonHost;
 import turtlelab.labctl.render.Terminal;
+import turtlelab.labctl.teach.lesson.LessonHost;
 
 /** An adapter that gives lessons access to this run of labctl. */
 final class CliLessonContext implements LessonHost {

@@ -3,7 +3,7 @@ package turtlelab.labctl.cli.lesson;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import turtlelab.labctl.cli.support.ExitCodes;
-import turtlelab.labctl.lesson.LessonController;
+import turtlelab.labctl.teach.lesson.LessonController;
 
 /** {@code labctl lesson}. */
 @Command(

@@ -4,8 +4,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.labctl.cli.support.ExitCodes;
-import turtlelab.labctl.lesson.LessonController;
-import turtlelab.labctl.lesson.LessonPrograms;
+import turtlelab.labctl.teach.lesson.LessonController;
+import turtlelab.labctl.teach.lesson.LessonPrograms;
 
 /** {@code labctl lesson next}. */
 @Command(

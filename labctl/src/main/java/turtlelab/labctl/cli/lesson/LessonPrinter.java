@@ -5,9 +5,9 @@ import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.lesson.LessonMarkdown;
 import turtlelab.classroom.lesson.LessonStep;
 import turtlelab.common.text.Printable;
-import turtlelab.labctl.lesson.LessonSession;
-import turtlelab.labctl.lesson.ProgressStore;
 import turtlelab.labctl.provider.CliSession;
+import turtlelab.labctl.teach.lesson.LessonSession;
+import turtlelab.labctl.teach.lesson.ProgressStore;
 
 /** A printer of lessons for the terminal. Each output ends with the command to type next. */
 record LessonPrinter(CliSession session) {

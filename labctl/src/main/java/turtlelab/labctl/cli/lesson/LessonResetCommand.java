@@ -4,7 +4,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.OptionValues;
-import turtlelab.labctl.lesson.LessonController;
+import turtlelab.labctl.teach.lesson.LessonController;
 
 /** {@code labctl lesson reset}. */
 @Command(

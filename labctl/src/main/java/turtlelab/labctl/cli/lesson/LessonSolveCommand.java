@@ -8,7 +8,7 @@ import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.lesson.LessonStep;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.OptionValues;
-import turtlelab.labctl.lesson.LessonController;
+import turtlelab.labctl.teach.lesson.LessonController;
 
 /** {@code labctl lesson solve}. */
 @Command(

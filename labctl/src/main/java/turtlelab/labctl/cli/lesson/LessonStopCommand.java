@@ -2,7 +2,7 @@ package turtlelab.labctl.cli.lesson;
 
 import picocli.CommandLine.Command;
 import turtlelab.labctl.cli.support.ExitCodes;
-import turtlelab.labctl.lesson.LessonController;
+import turtlelab.labctl.teach.lesson.LessonController;
 
 /** {@code labctl lesson stop}. */
 @Command(

@@ -16,8 +16,8 @@ import turtlelab.drivers.exec.FileTree;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lab.LabFile;
-import turtlelab.labctl.lesson.LessonPrograms;
-import turtlelab.labctl.lesson.LessonVerifier;
+import turtlelab.labctl.teach.lesson.LessonPrograms;
+import turtlelab.labctl.teach.lesson.LessonVerifier;
 
 /** {@code labctl lesson test}. */
 @Command(

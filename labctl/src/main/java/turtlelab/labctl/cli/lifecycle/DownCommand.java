@@ -8,9 +8,9 @@ import picocli.CommandLine.Option;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.dns.DnsRegistration;
-import turtlelab.labctl.incident.IncidentStore;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.provider.LabProvider;
+import turtlelab.labctl.teach.incident.IncidentStore;
 
 /** {@code labctl down}. */
 @Command(

@@ -13,12 +13,12 @@ import turtlelab.labctl.cli.support.FaultPrinter;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.NodeArguments;
 import turtlelab.labctl.cli.support.StatusPrinter;
-import turtlelab.labctl.incident.IncidentStore;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.kube.KubeControlPlane;
 import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.slowmotion.SlowMotionMessages;
+import turtlelab.labctl.teach.incident.IncidentStore;
 
 /** {@code labctl status}. */
 @Command(

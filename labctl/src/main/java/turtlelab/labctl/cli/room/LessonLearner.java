@@ -13,9 +13,9 @@ import turtlelab.classroom.room.message.SeatMessage;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.LabctlVersion;
-import turtlelab.labctl.incident.IncidentSource;
 import turtlelab.labctl.lab.Seat;
-import turtlelab.labctl.lesson.ProgressStore;
+import turtlelab.labctl.teach.incident.IncidentSource;
+import turtlelab.labctl.teach.lesson.ProgressStore;
 
 /** An adapter that exposes this lab's lesson and incident to a room. */
 final class LessonLearner implements RoomLearner {

@@ -7,8 +7,8 @@ import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.format.InvalidLessonException;
 import turtlelab.classroom.room.roster.LessonOutline;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.lesson.BuiltInLessons;
 import turtlelab.labctl.provider.CliSession;
+import turtlelab.labctl.teach.lesson.BuiltInLessons;
 
 /** A reader of the teacher's lessons, which the roster uses to decide who is stuck. */
 final class LessonPlans {

@@ -18,10 +18,10 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.local.DetachedProcess;
 import turtlelab.labctl.cli.support.ErrorPrinter;
 import turtlelab.labctl.cli.support.LabOptions;
-import turtlelab.labctl.incident.IncidentSource;
 import turtlelab.labctl.lab.ChildJvm;
 import turtlelab.labctl.lab.LabFolder;
-import turtlelab.labctl.lesson.ProgressStore;
+import turtlelab.labctl.teach.incident.IncidentSource;
+import turtlelab.labctl.teach.lesson.ProgressStore;
 
 /**
  * The background process that keeps a learner's seat up to date. Its files are in {@code

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import turtlelab.classroom.room.learner.RoomMembership;
 import turtlelab.common.base.Json;
-import turtlelab.labctl.lesson.ProgressStore;
+import turtlelab.labctl.teach.lesson.ProgressStore;
 
 /** {@code labctl room}. */
 @Command(

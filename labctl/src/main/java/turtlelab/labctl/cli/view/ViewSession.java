@@ -16,13 +16,13 @@ import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.StdStreams;
 import turtlelab.labctl.cli.support.LabOptions;
-import turtlelab.labctl.incident.IncidentSource;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lesson.CourseSource;
-import turtlelab.labctl.lesson.LessonSource;
 import turtlelab.labctl.render.Terminal;
-import turtlelab.labctl.view.LabActionExecutor;
-import turtlelab.labctl.view.source.LabMonitor;
+import turtlelab.labctl.teach.incident.IncidentSource;
+import turtlelab.labctl.teach.lesson.CourseSource;
+import turtlelab.labctl.teach.lesson.LessonSource;
+import turtlelab.labctl.teach.view.LabActionExecutor;
+import turtlelab.labctl.teach.view.source.LabMonitor;
 
 /** One run of {@code labctl view}: it observes a lab, and decides when to exit. */
 final class ViewSession implements AutoCloseable {

@@ -19,8 +19,8 @@ import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.CommandLog;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.ProgramLocator;
-import turtlelab.labctl.lesson.LessonChecker;
-import turtlelab.labctl.lesson.ProgressStore;
+import turtlelab.labctl.teach.lesson.LessonChecker;
+import turtlelab.labctl.teach.lesson.ProgressStore;
 
 class LessonCommandIT {
     private static final String RULES =

@@ -27,7 +27,7 @@ import turtlelab.labctl.cli.Labctl;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.lab.LabFolder;
-import turtlelab.labctl.lesson.ProgressStore;
+import turtlelab.labctl.teach.lesson.ProgressStore;
 
 /** Tests of the learner's and teacher's commands, with a real room and a real agent process. */
 @Timeout(120)

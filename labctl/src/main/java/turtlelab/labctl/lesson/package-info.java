@@ -1,5 +1,0 @@
-/** Lessons in a lab: start states, cluster observation and the learner's progress. */
-@NullMarked
-package turtlelab.labctl.lesson;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,250 @@
+package turtlelab.labctl.teach.incident;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import turtlelab.classroom.incident.AttemptRecord;
+import turtlelab.classroom.incident.IncidentAttempt;
+import turtlelab.classroom.incident.IncidentStep;
+import turtlelab.classroom.incident.Outage;
+import turtlelab.common.base.Deadline;
+import turtlelab.common.text.Printable;
+import turtlelab.labctl.fault.FaultStore;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.teach.canary.CanaryProcess;
+import turtlelab.labctl.teach.canary.ChangeLog;
+import turtlelab.labctl.teach.canary.OrderLog;
+import turtlelab.labctl.teach.canary.PriceCache;
+import turtlelab.labctl.teach.canary.ShopOrder;
+import turtlelab.labctl.teach.incident.scenario.IncidentContext;
+import turtlelab.labctl.teach.incident.scenario.IncidentScenario;
+import turtlelab.labctl.teach.incident.scenario.LabctlInvoker;
+
+/** A session of an open incident, with the operations available to the learner. */
+public final class IncidentSession {
+    /** How long the canary runs and downtime is counted. */
+    static final Duration MAX_DURATION = Duration.ofHours(1);
+
+    /** The lifetime of a canary that is needed again after that. */
+    private static final Duration MIN_CANARY_LIFETIME = Duration.ofMinutes(1);
+
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(45);
+    private static final Duration RECHECK_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    private static final Duration LAST_CHANGE_TIMEOUT = Duration.ofSeconds(5);
+    private static final int MAX_STEPS = 1_000;
+
+    /** Attempts per solution command, which may run into an election. */
+    private static final int MAX_ATTEMPTS = 2;
+
+    private static final String GONE =
+            "Service is not back: the incident's lab is gone, and the acknowledged writes with it.";
+
+    private final IncidentStore store;
+    private final Supplier<Optional<LiveLab>> lab;
+    private IncidentAttempt attempt;
+
+    private IncidentSession(
+            IncidentStore store, Supplier<Optional<LiveLab>> lab, IncidentAttempt attempt) {
+        this.store = store;
+        this.lab = lab;
+        this.attempt = attempt;
+    }
+
+    /**
+     * The session of the open incident, if any.
+     *
+     * @param lab supplies the lab that currently exists
+     */
+    public static Optional<IncidentSession> of(
+            IncidentStore store, Supplier<Optional<LiveLab>> lab) {
+        return store.open().map(it -> new IncidentSession(store, lab, it));
+    }
+
+    /** The current report. */
+    public AttemptRecord report() {
+        long millis = Math.max(0, FaultStore.now() - attempt.began());
+        var acknowledged =
+                orderLog().orders().stream().map(it -> it.at() - attempt.began()).toList();
+        var commands = store.commands().entries();
+        var typed =
+                commands.stream()
+                        .map(
+                                it ->
+                                        new IncidentStep(
+                                                it.at() - attempt.began(), it.words(), it.exit()));
+        var served =
+                new ChangeLog(store.path())
+                        .besides(commands).stream()
+                                .map(
+                                        it ->
+                                                IncidentStep.served(
+                                                        it.to() - attempt.began(),
+                                                        it.verb(),
+                                                        it.node()));
+        var steps =
+                Stream.concat(typed, served)
+                        .sorted(Comparator.comparingLong(IncidentStep::at))
+                        .filter(it -> it.at() >= 0 && !it.asksThePager())
+                        .limit(MAX_STEPS)
+                        .toList();
+        var outages = Outage.between(acknowledged, Math.min(millis, MAX_DURATION.toMillis()));
+        return new AttemptRecord(attempt, millis, outages, steps, AttemptRecord.State.OPEN, 0);
+    }
+
+    /** The report once the canary has seen the learner's last change. */
+    private AttemptRecord finalReport() throws InterruptedException {
+        long now = FaultStore.now();
+        var live = lab.get();
+        if (live.isPresent() && new CanaryProcess(store.folder()).isRunning()) {
+            var _ =
+                    Deadline.in(LAST_CHANGE_TIMEOUT, live.get().time())
+                            .await(
+                                    POLL_INTERVAL,
+                                    () -> new ChangeLog(store.path()).isCompleteUntil(now));
+        }
+        return report();
+    }
+
+    /** The shop's view, as sentences. Restarts a dead canary in the incident's own lab. */
+    public List<String> symptoms() throws InterruptedException {
+        if (store.isOpenInThisLab() && remaining().isPositive()) {
+            ensureCanary();
+        }
+        var symptoms = new ArrayList<String>();
+        var orders = orderLog().orders();
+        if (!orders.isEmpty()) {
+            var last = orders.getLast();
+            symptoms.add(
+                    "The last order was acknowledged %d s ago, by %s, and took %d ms."
+                            .formatted(
+                                    (FaultStore.now() - last.at()) / 1000,
+                                    last.node(),
+                                    last.millis()));
+        }
+        var cache = new PriceCache(store.path()).state();
+        var price = "The shop sells at %s, and has seen revision %d.";
+        cache.ifPresent(it -> symptoms.add(price.formatted(printable(it.price()), it.revision())));
+        symptoms.add("All acknowledged orders: " + orderLog().file());
+        return symptoms;
+    }
+
+    private static String printable(String text) {
+        return Printable.line(text.substring(0, Math.min(text.length(), 40)));
+    }
+
+    /** Reveals the next hint, if any; returns all hints revealed so far. */
+    public List<String> hint() {
+        save(attempt.hinted(FaultStore.now()));
+        return attempt.hints();
+    }
+
+    /** Closes the incident if it is repaired; otherwise returns a sentence that says why not. */
+    public Optional<String> finish() throws InterruptedException {
+        var found = checkRepair(RECHECK_TIMEOUT);
+        if (found.isPassed()) {
+            store.close(finalReport().ended(AttemptRecord.State.REPAIRED, 0));
+            return Optional.empty();
+        }
+        var sentence = found.message(orderLog().file());
+        long excusedUntil = IncidentScenario.of(attempt.name()).losesOrders() ? attempt.began() : 0;
+        boolean isOwnLoss = found.lost().stream().anyMatch(it -> it.at() > excusedUntil);
+        save(
+                attempt.with(
+                        isOwnLoss ? IncidentAttempt.Kind.LOSS : IncidentAttempt.Kind.TOO_EARLY,
+                        sentence,
+                        FaultStore.now()));
+        return Optional.of(sentence);
+    }
+
+    /**
+     * Closes the incident in its current state. A repair that lost writes still counts as a repair.
+     */
+    public AttemptRecord giveUp() throws InterruptedException {
+        var found = checkRepair(Duration.ZERO);
+        var state =
+                found.problem().isEmpty()
+                        ? AttemptRecord.State.REPAIRED
+                        : AttemptRecord.State.GIVEN_UP;
+        var report = finalReport().ended(state, found.lost().size());
+        store.close(report);
+        return report;
+    }
+
+    /** Runs the solution, which forfeits the points; returns what is still wrong afterwards. */
+    public Optional<String> solve(LabctlInvoker labctl) throws InterruptedException {
+        var context = context();
+        if (context.isPresent()) {
+            save(attempt.with(IncidentAttempt.Kind.SOLUTION, "", FaultStore.now()));
+            ensureCanary();
+            for (var line : IncidentScenario.of(attempt.name()).solution(context.get())) {
+                var args = List.of(line.split(" ", -1));
+                if (IntStream.range(0, MAX_ATTEMPTS).noneMatch(_ -> labctl.run(args) == 0)) {
+                    return Optional.of("`labctl %s` has failed.".formatted(line));
+                }
+            }
+        }
+        var found = checkRepair(context.isPresent() ? RECOVERY_TIMEOUT : Duration.ZERO);
+        return found.isPassed() ? Optional.empty() : Optional.of(found.message(orderLog().file()));
+    }
+
+    /** Repeats the check until it finds no problem or times out, since a repair takes a moment. */
+    private RepairCheck checkRepair(Duration timeout) throws InterruptedException {
+        var context = context();
+        if (context.isEmpty()) {
+            return RepairCheck.failed(GONE);
+        }
+        ensureCanary();
+        var time = context.get().lab().time();
+        var deadline = Deadline.in(timeout, time);
+        var scenario = IncidentScenario.of(attempt.name());
+        var found = RepairCheck.of(scenario, context.get());
+        while (found.problem().isPresent() && !deadline.isOver()) {
+            time.pause(POLL_INTERVAL);
+            found = RepairCheck.of(scenario, context.get());
+        }
+        return found;
+    }
+
+    private void ensureCanary() throws InterruptedException {
+        var context = context();
+        if (context.isPresent()) {
+            var lifetime =
+                    remaining().compareTo(MIN_CANARY_LIFETIME) > 0
+                            ? remaining()
+                            : MIN_CANARY_LIFETIME;
+            new CanaryProcess(store.folder())
+                    .ensureRunning(store.path(), context.get().other().name(), lifetime);
+        }
+    }
+
+    /** True also for a lab restored from a snapshot of the incident's lab. */
+    private static boolean hasShop(IncidentContext context) {
+        return context.store(context.other()).count(ShopOrder.PREFIX).orElse(0L) > 0;
+    }
+
+    private Duration remaining() {
+        return MAX_DURATION.minusMillis(FaultStore.now() - attempt.began());
+    }
+
+    /** Nothing is written to another lab, or repaired there: it may be the user's own. */
+    private Optional<IncidentContext> context() {
+        return lab.get()
+                .flatMap(it -> IncidentContext.of(it, store.path(), attempt.cast()))
+                .filter(it -> store.isOpenInThisLab() || hasShop(it));
+    }
+
+    private OrderLog orderLog() {
+        return new OrderLog(store.path());
+    }
+
+    private void save(IncidentAttempt changed) {
+        attempt = changed;
+        store.save(changed);
+    }
+}

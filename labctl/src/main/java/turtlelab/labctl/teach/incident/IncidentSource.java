@@ -1,0 +1,69 @@
+package turtlelab.labctl.teach.incident;
+
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import turtlelab.classroom.event.LabEvent;
+import turtlelab.classroom.event.LabEventSource;
+import turtlelab.classroom.incident.AttemptRecord;
+import turtlelab.classroom.incident.IncidentReport;
+import turtlelab.classroom.incident.IncidentScore;
+import turtlelab.common.base.Clock;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.lab.LabFolder;
+
+/** An event source that publishes a lab's incident every second. It contacts no node. */
+public final class IncidentSource implements LabEventSource {
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+    /** The page wraps the lines itself. */
+    private static final int DEBRIEF_WIDTH = 10_000;
+
+    private final IncidentStore store;
+
+    public IncidentSource(LabFolder folder) {
+        store = new IncidentStore(folder);
+    }
+
+    @Override
+    public void follow(Consumer<LabEvent> listener) throws InterruptedException {
+        while (true) {
+            listener.accept(new LabEvent.Pager(current()));
+            Clock.SYSTEM.pause(POLL_INTERVAL);
+        }
+    }
+
+    /** The open incident, or else the last one of this lab. */
+    public Optional<LabEvent.Incident> current() {
+        try {
+            return IncidentSession.of(store, Optional::empty)
+                    .map(IncidentSession::report)
+                    .or(store::last)
+                    .map(IncidentSource::describe);
+        } catch (LabException | UncheckedIOException _) {
+            return Optional.empty(); // being replaced, or damaged, which `labctl incident` reports
+        }
+    }
+
+    private static LabEvent.Incident describe(AttemptRecord history) {
+        var attempt = history.shift();
+        var report = new IncidentReport(history);
+        var json = report.json();
+        var score = IncidentScore.of(history);
+        boolean isOpen = history.state() == AttemptRecord.State.OPEN;
+        return new LabEvent.Incident(
+                json.path("name").asText("random"),
+                json.path("state").asText(),
+                json.path("headline").asText(),
+                json.path("pager").asText(),
+                attempt.began(),
+                isOpen ? Optional.empty() : Optional.of(attempt.began() + history.millis()),
+                attempt.incident().par().toString(),
+                score.points(),
+                score.costs().stream().map(it -> -it.points() + ": " + it.reason()).toList(),
+                attempt.hints(),
+                isOpen ? List.of() : report.debrief(DEBRIEF_WIDTH));
+    }
+}

@@ -1,0 +1,63 @@
+package turtlelab.labctl.teach.incident;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+import turtlelab.common.base.InParallel;
+import turtlelab.labctl.client.NodeClient;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.teach.canary.ShopOrder;
+import turtlelab.labctl.teach.canary.ShopStore;
+
+/** A check of what the user would lose if the existing lab were replaced. */
+public record LabReplacementGuard(LiveLab lab) {
+    /** Saved in a lab that a lesson created. */
+    private static final String LESSON_MARK = "lesson";
+
+    /** A phrase that says why the lab should be kept; empty if it holds nothing of value. */
+    public Optional<String> reasonToKeep() throws InterruptedException {
+        var incidents = new IncidentStore(lab.folder());
+        if (incidents.isOpenInThisLab()) {
+            return Optional.of("an incident is open, which `labctl incident` shows");
+        }
+        if (lab.driver().hasInstalledDaemon()) {
+            return Optional.of("this lab has machines of the driver " + lab.lab().driver());
+        }
+        if (lab.folder().saved(LESSON_MARK).isPresent()) {
+            return Optional.empty(); // its keys are the lesson's
+        }
+        boolean isShop = incidents.ownsLab();
+        var counts =
+                InParallel.map(lab.lab().nodes(), it -> userKeys(lab.client(it), isShop)).stream()
+                        .flatMap(Optional::stream)
+                        .toList();
+        if (counts.isEmpty()) {
+            return Optional.of("this lab does not respond, and may hold keys of yours");
+        }
+        return counts.stream()
+                .filter(it -> it > 0)
+                .findAny()
+                .map(_ -> "this lab holds keys of yours");
+    }
+
+    /** Counts the total first, so that a concurrent order is not mistaken for a user's key. */
+    private static Optional<Long> userKeys(NodeClient node, boolean isShop) {
+        var store = new ShopStore(node);
+        var all = store.count("");
+        long own =
+                Stream.of(ShopOrder.PREFIX, "shop/")
+                        .filter(_ -> isShop)
+                        .mapToLong(it -> store.count(it).orElse(0L))
+                        .sum();
+        long ofV2 =
+                node.v2("/").toOptional().stream()
+                        .flatMap(it -> it.path("node").path("nodes").valueStream())
+                        .filter(
+                                it ->
+                                        !(isShop
+                                                && it.path("key")
+                                                        .asText()
+                                                        .equals(ShopStore.SESSIONS)))
+                        .count();
+        return all.map(it -> Math.max(0, it - own) + ofV2);
+    }
+}

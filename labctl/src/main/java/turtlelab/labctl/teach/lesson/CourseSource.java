@@ -1,0 +1,55 @@
+package turtlelab.labctl.teach.lesson;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import turtlelab.classroom.event.LabEvent;
+import turtlelab.classroom.event.LabEventSource;
+import turtlelab.classroom.incident.IncidentCatalog;
+import turtlelab.classroom.lesson.Lesson;
+import turtlelab.classroom.lesson.format.InvalidLessonException;
+import turtlelab.classroom.lesson.format.RawLesson;
+import turtlelab.common.base.Clock;
+import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.ProgramLocator;
+
+/** An event source that lists the built-in lessons and incidents, and which lessons are done. */
+public record CourseSource(LabFolder folder, ProgramLocator programs) implements LabEventSource {
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+    @Override
+    public void follow(Consumer<LabEvent> listener) throws InterruptedException {
+        var lessons =
+                BuiltInLessons.of(programs).sources().stream()
+                        .flatMap(CourseSource::parse)
+                        .map(
+                                it ->
+                                        new LabEvent.CourseItem(
+                                                it.name(), it.title(), it.track(), it.minutes()))
+                        .toList();
+        var incidents = incidents();
+        var store = new ProgressStore(folder);
+        while (true) {
+            listener.accept(new LabEvent.Course(lessons, incidents, store.finished()));
+            Clock.SYSTEM.pause(POLL_INTERVAL);
+        }
+    }
+
+    private static Stream<Lesson> parse(RawLesson raw) {
+        try {
+            return Stream.of(raw.parse());
+        } catch (InvalidLessonException _) {
+            return Stream.empty(); // edited in a checkout; `labctl lesson list` names the mistake
+        }
+    }
+
+    private static List<LabEvent.CourseItem> incidents() {
+        return IncidentCatalog.all().stream()
+                .map(
+                        it ->
+                                new LabEvent.CourseItem(
+                                        it.name(), it.headline(), "Incidents", it.par().minutes()))
+                .toList();
+    }
+}

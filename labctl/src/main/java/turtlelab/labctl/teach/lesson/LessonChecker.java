@@ -1,0 +1,147 @@
+package turtlelab.labctl.teach.lesson;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import turtlelab.classroom.lesson.Lesson;
+import turtlelab.classroom.lesson.LessonProgress;
+import turtlelab.classroom.lesson.LessonSetup;
+import turtlelab.classroom.lesson.check.CheckKeyword;
+import turtlelab.classroom.lesson.check.LessonObservation;
+import turtlelab.classroom.lesson.check.LessonPlaceholders;
+import turtlelab.classroom.lesson.check.ObservedLab;
+import turtlelab.classroom.lesson.check.RecordedCommand;
+import turtlelab.classroom.lesson.check.StepHistory;
+import turtlelab.labctl.fault.FaultStore;
+import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.ProgramLocator;
+import turtlelab.labctl.lab.Seat;
+
+/** A checker that evaluates the current step against the lab and records the learner's progress. */
+public final class LessonChecker {
+    /** The key under which a lab stores the name of the lesson that created it. */
+    static final String OWNER_KEY = "lesson";
+
+    static final String NOT_READY =
+            "The lab of this step is not ready. If it is not being created: `labctl lesson reset`.";
+    static final String GONE =
+            "The lab of this lesson is gone. `labctl lesson reset` begins the lesson again.";
+
+    private final LabFolder folder;
+    private final ProgressStore store;
+    private final Supplier<Optional<LiveLab>> lab;
+    private final ProgramLocator locator;
+
+    public LessonChecker(
+            LabFolder folder, Supplier<Optional<LiveLab>> lab, ProgramLocator programLocator) {
+        this.folder = folder;
+        this.store = new ProgressStore(folder);
+        this.lab = lab;
+        this.locator = programLocator;
+    }
+
+    /** Checks the step and records it if met; empty if no lesson is active. */
+    public Optional<LessonSession> check() throws InterruptedException {
+        var progress = store.progress();
+        if (progress.isEmpty()) {
+            return Optional.empty();
+        }
+        var session = evaluate(store.draft().parse(), progress.get());
+        store.setFailingCheck(session.unmet().stream().findFirst().orElse(""));
+        return Optional.of(
+                session.unmet().isEmpty()
+                        ? update(session, it -> it.metAt(FaultStore.now()))
+                        : session);
+    }
+
+    /** Stores a change to the learner's progress. */
+    public LessonSession update(LessonSession session, UnaryOperator<LessonProgress> change) {
+        return session.with(store.change(session.progress(), change));
+    }
+
+    private LessonSession evaluate(Lesson lesson, LessonProgress progress)
+            throws InterruptedException {
+        var lessonSetup = lesson.startOf(progress.step());
+        boolean isRecorded = !canCreate(lessonSetup);
+        if (!progress.hasBegun() || progress.met()) {
+            var history = store.history().read();
+            var last = history.isEmpty() ? ObservedLab.NOTHING : history.getLast().scene();
+            var unmet = progress.met() ? List.<String>of() : List.of(NOT_READY);
+            return new LessonSession(
+                    lesson, progress, names(lesson, last, history), isRecorded, unmet);
+        }
+        var timeline = timeline(lesson, progress);
+        if (isRecorded) {
+            return new LessonSession(lesson, progress, timeline.placeholders(), true, List.of());
+        }
+        boolean isGone =
+                lessonSetup.size() > 0
+                        && !folder.saved(OWNER_KEY).equals(Optional.of(lesson.name()));
+        var engine = store.target().engineOf(lessonSetup).id();
+        var conditions =
+                lesson.step(progress.step()).check().stream()
+                        .filter(it -> it.engine().orElse(engine).equals(engine))
+                        .toList();
+        var unmet = isGone ? List.of(GONE) : timeline.unmet(conditions);
+        return new LessonSession(lesson, progress, timeline.placeholders(), false, unmet);
+    }
+
+    boolean canCreate(LessonSetup lessonSetup) {
+        return locator.onPath("etcd").isPresent() || !lessonSetup.needsEtcd();
+    }
+
+    /** The observations of this step, including a new one. */
+    StepHistory timeline(Lesson lesson, LessonProgress progress) throws InterruptedException {
+        var conditions = lesson.step(progress.step()).clauses();
+        boolean measures = conditions.anyMatch(it -> it.get(CheckKeyword.WRITE_MS).isPresent());
+        long at = FaultStore.now();
+        var state = observe(lesson, measures);
+        var history = store.history().read();
+        if (history.isEmpty() || !history.getLast().scene().equals(state.unmeasured())) {
+            store.history().add(LessonObservation.of(at, state.unmeasured()));
+        }
+        var since = history.stream().filter(it -> it.at() >= progress.here().began());
+        var observations =
+                Stream.concat(since, Stream.of(LessonObservation.of(at, state))).toList();
+        return new StepHistory(observations, names(lesson, state, history));
+    }
+
+    /** Marks the start of the step; only later events count for it. */
+    void begin(Lesson lesson, LessonProgress progress) throws InterruptedException {
+        var state = observe(lesson, false);
+        long now = FaultStore.now();
+        store.history().force(LessonObservation.of(now, state));
+        var _ = store.change(progress, it -> it.begunAt(now));
+    }
+
+    ObservedLab observe(Lesson lesson, boolean measures) throws InterruptedException {
+        return new ObservationRecorder(store, lab, lesson).observe(measures);
+    }
+
+    /**
+     * Records an answer to the step's question, with the state that decides whether it is right.
+     */
+    public void answer(Lesson lesson, String text) throws InterruptedException {
+        var state = observe(lesson, false);
+        store.history()
+                .add(
+                        LessonObservation.of(
+                                FaultStore.now(), RecordedCommand.answering(text), state));
+    }
+
+    LessonPrograms programs(Lesson lesson) {
+        return new LessonPrograms(locator, lesson, store.target());
+    }
+
+    LessonPlaceholders names(Lesson lesson, ObservedLab state, List<LessonObservation> history) {
+        var values = new HashMap<>(programs(lesson).placeholders());
+        values.put("host", folder.seat().map(Seat::host).orElse("127.0.0.1"));
+        values.put("scratch", store.scratch().toString());
+        values.put("certs", folder.certificates().toString());
+        return new LessonPlaceholders(state, values).with(lesson.captures(), history);
+    }
+}

@@ -1,0 +1,183 @@
+package turtlelab.labctl.teach.lesson;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import turtlelab.classroom.lesson.format.LessonCommandPolicy;
+import turtlelab.classroom.lesson.format.LessonScope;
+import turtlelab.classroom.lesson.format.RefusedLineException;
+import turtlelab.common.http.SimpleHttp;
+import turtlelab.drivers.exec.LocalShell;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.labctl.fault.FaultStore;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.kube.KubeControlPlane;
+
+/** A runner of a lesson's expanded commands, which confines them to the lesson's lab. */
+record LessonCommandRunner(LessonHost host, LessonPrograms programs) {
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final int MAX_NODES = 9;
+
+    LessonHost.CommandResult run(List<String> args, String input) throws IOException {
+        check(args);
+        var program = program(args);
+        if (program.isEmpty()) {
+            return host.run(ofLabctl(args), input);
+        }
+        var output =
+                new LocalShell(TIMEOUT)
+                        .run(reading(input, external(program.get(), args)).in(scratch()));
+        return new LessonHost.CommandResult(output.exitCode(), output.out());
+    }
+
+    /** The command with this standard input, and with its errors among its output. */
+    private ShellCommand reading(String input, List<String> argv) throws IOException {
+        var file = Files.writeString(Files.createTempFile(scratch(), ".input", ""), input);
+        var all =
+                new ArrayList<>(
+                        List.of(
+                                "/bin/sh",
+                                "-c",
+                                "exec <\"$0\" 2>&1; rm \"$0\"; exec \"$@\"",
+                                file.toString()));
+        all.addAll(argv);
+        return ShellCommand.of(all);
+    }
+
+    /** Starts a client in the background, and returns its number. */
+    int start(List<String> args, String input) throws IOException {
+        check(args);
+        var command =
+                program(args)
+                        .map(it -> ShellCommand.of(external(it, args)))
+                        .orElseGet(
+                                () -> {
+                                    var labctl =
+                                            new LessonServices(host.folder())
+                                                    .command(ofLabctl(args));
+                                    return ShellCommand.of(withVariables(Map.of(), labctl.args()))
+                                            .with(labctl.environment());
+                                });
+        return new BackgroundClients(host.folder())
+                .start(reading(input, command.args()).with(command.environment()));
+    }
+
+    String get(String url) throws IOException {
+        scope().checkAddresses(url);
+        return lab().clientConfig().http().send(SimpleHttp.Request.get(url)).body();
+    }
+
+    private void check(List<String> args) {
+        var _ = new LessonCommandPolicy(scope()).check(args);
+        if (args.getFirst().matches("ctl|etcdctl|kubectl|auto")) {
+            var _ = lab(); // without one, they would fall back to a default address
+        }
+        if (programs.target().onMachines()
+                && args.getFirst().matches("down|dns-cluster|incident")) {
+            throw new RefusedLineException(
+                    "a lesson may not destroy machines: start it without --driver");
+        }
+    }
+
+    /** The ports of the lab's present and future nodes, and those of the lesson's services. */
+    LessonScope scope() {
+        var addresses = new HashSet<>(new LessonServices(host.folder()).addresses());
+        var live = host.existingLab().orElseGet(() -> host.live(host.described()));
+        var ports = live.lab().ports();
+        var planned = programs.target().onMachines() ? live.lab() : live.lab().withNodes(MAX_NODES);
+        for (var node : planned.nodes()) {
+            var address = live.driver().location(node).address();
+            addresses.addAll(
+                    List.of(
+                            address,
+                            address + ":" + ports.client(),
+                            address + ":" + ports.peer(),
+                            live.driver().endpoint(node, ports.client())));
+        }
+        return new LessonScope(
+                addresses::contains,
+                scratch().toString(),
+                host.folder().certificates().toString(),
+                programs.newerEtcd().map(it -> it.path().toString()).orElse(""));
+    }
+
+    /** The program to start; empty if labctl runs the command itself. */
+    private Optional<Path> program(List<String> args) {
+        return switch (args.getFirst()) {
+            case "etcdctl" ->
+                    args.containsAll(List.of("snapshot", "restore"))
+                            ? programs.realEtcdutl()
+                            : programs.realEtcdctl();
+            case "etcdutl" -> programs.realEtcdutl();
+            case "kubectl" ->
+                    Optional.of(
+                            host.programs()
+                                    .onPath("kubectl")
+                                    .filter(_ -> new KubeControlPlane(lab()).exists())
+                                    .orElseThrow(
+                                            () ->
+                                                    new RefusedLineException(
+                                                            "it needs kubectl on the PATH, and"
+                                                                    + " `labctl kube up`")));
+            default -> Optional.empty();
+        };
+    }
+
+    private List<String> ofLabctl(List<String> args) {
+        var all = new ArrayList<>(args);
+        all.set(0, args.getFirst().replace("etcdctl", "ctl"));
+        if (args.getFirst().equals("check")
+                && !has(args, "--history")
+                && !has(args, scratch().toString())) {
+            all.add("--history=" + scratch().resolve("check-" + FaultStore.now() + ".jsonl"));
+        }
+        return all;
+    }
+
+    private List<String> external(Path program, List<String> args) {
+        var variables = new HashMap<String, String>();
+        host.existingLab()
+                .ifPresent(
+                        lab -> {
+                            variables.putAll(new KubeControlPlane(lab).environment());
+                            if (!has(args, "--endpoints")) {
+                                variables.put("ETCDCTL_ENDPOINTS", lab.endpoints());
+                            }
+                        });
+        var argv = new ArrayList<>(args);
+        argv.set(0, program.toAbsolutePath().toString());
+        return withVariables(variables, argv);
+    }
+
+    /** Replaces the learner's client variables, which may name another cluster. */
+    private static List<String> withVariables(Map<String, String> variables, List<String> argv) {
+        var all = new ArrayList<>(List.of("env"));
+        System.getenv().keySet().stream()
+                .filter(it -> it.matches("(?i)ETCDCTL_.*|KUBE.*|.*_proxy"))
+                .forEach(it -> all.addAll(List.of("-u", it)));
+        variables.forEach((name, value) -> all.add(name + "=" + value));
+        all.addAll(argv);
+        return all;
+    }
+
+    private static boolean has(List<String> args, String prefix) {
+        return args.stream()
+                .takeWhile(it -> !it.equals("--"))
+                .anyMatch(it -> it.startsWith(prefix));
+    }
+
+    private LiveLab lab() {
+        return host.existingLab().orElseThrow(() -> new RefusedLineException(LessonChecker.GONE));
+    }
+
+    private Path scratch() {
+        return new ProgressStore(host.folder()).scratch();
+    }
+}

@@ -1,0 +1,178 @@
+package turtlelab.labctl.teach.lesson;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import turtlelab.classroom.lesson.Lesson;
+import turtlelab.classroom.lesson.LessonProgress;
+import turtlelab.classroom.lesson.LessonStep;
+import turtlelab.classroom.lesson.format.RawLesson;
+import turtlelab.common.base.Deadline;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.fault.FaultStore;
+import turtlelab.labctl.fault.MachineReset;
+import turtlelab.labctl.lab.CommandLog;
+import turtlelab.labctl.lab.action.UpAction;
+import turtlelab.labctl.render.ProgressReporter;
+
+/** A controller for the lesson operations that change the lab: start, next, solve and stop. */
+public final class LessonController {
+    private final LessonHost host;
+    private final ProgressStore store;
+    private final LessonChecker checker;
+
+    public LessonController(LessonHost host) {
+        this.host = host;
+        store = new ProgressStore(host.folder());
+        checker = new LessonChecker(host.folder(), host::existingLab, host.programs());
+    }
+
+    public LessonChecker checker() {
+        return checker;
+    }
+
+    /**
+     * Starts a lesson, replacing the existing lab.
+     *
+     * @param rawLesson with one text only
+     * @param replace whether to replace a lab that may hold user data
+     */
+    public void start(
+            RawLesson rawLesson, Optional<Path> origin, LessonTarget target, boolean replace)
+            throws InterruptedException {
+        var lesson = rawLesson.parse();
+        new LessonStartGuard(host).check(lesson, target, replace);
+        var first =
+                LessonProgress.begin(
+                        lesson.name(), lesson.minutes(), lesson.steps().size(), FaultStore.now());
+        store.begin(rawLesson, origin, target, first);
+        new CommandLog(host.folder(), CommandCapture.READER).enable();
+        createLab(lesson, first);
+        beginStep(lesson, first);
+    }
+
+    /** Restarts the current lesson. */
+    public void reset(boolean replace) throws InterruptedException {
+        start(store.draft(), store.origin(), store.target(), replace);
+    }
+
+    /** Advances to the next step, which must exist. */
+    public void next(LessonSession session, boolean replace) throws InterruptedException {
+        var lesson = session.lesson();
+        boolean createsLab = lesson.step(session.progress().step() + 1).start().isPresent();
+        if (createsLab) {
+            new LessonStartGuard(host).check(lesson, store.target(), replace);
+        }
+        var next = store.change(session.progress(), LessonProgress::next);
+        if (createsLab) {
+            createLab(lesson, next);
+        }
+        beginStep(lesson, next);
+    }
+
+    /** A line may fail, since the learner may have skipped a step or done its work. */
+    private void beginStep(Lesson lesson, LessonProgress progress) throws InterruptedException {
+        if (checker.canCreate(lesson.startOf(progress.step()))) {
+            for (var line : lesson.step(progress.step()).before()) {
+                new LessonLineRunner(host, checker, lesson, _ -> {}, true)
+                        .execute(line, progress)
+                        .ifPresent(it -> host.showProgress("While preparing this step: " + it));
+            }
+        }
+        checker.begin(lesson, progress);
+    }
+
+    /** Runs a command of the step's text, and returns whether it succeeded. */
+    public boolean run(LessonSession session, int number, Consumer<String> output)
+            throws InterruptedException {
+        if (host.existingLab().isPresent()
+                && host.folder().saved(LessonChecker.OWNER_KEY).isEmpty()) {
+            throw LabException.refused(LessonChecker.GONE);
+        }
+        return new LessonLineRunner(host, checker, session.lesson(), output, false)
+                .execute(session.command(number), session.progress())
+                .isEmpty();
+    }
+
+    /**
+     * Runs a variant, and after a solution waits until the step is met. Continues after a failed
+     * line, since the learner may have done that part.
+     *
+     * @return the deviations from the solution
+     */
+    public List<String> solve(
+            LessonSession session, LessonStep.Variant variant, Consumer<String> output)
+            throws InterruptedException {
+        var runner = new LessonLineRunner(host, checker, session.lesson(), output, true);
+        var problems = new ArrayList<String>();
+        for (var line : session.step().lines(variant)) {
+            runner.execute(line, session.progress()).ifPresent(problems::add);
+        }
+        if (!variant.solves()) {
+            return problems;
+        }
+        var timeout =
+                problems.isEmpty()
+                        ? LessonLineRunner.TIMEOUT
+                        : LessonLineRunner.TIMEOUT.dividedBy(6);
+        var deadline = Deadline.in(timeout, host.time());
+        while (checker.check().filter(it -> !it.progress().met()).isPresent()
+                && !deadline.isOver()) {
+            host.time().pause(LessonLineRunner.POLL_INTERVAL);
+        }
+        return problems;
+    }
+
+    /**
+     * Ends the lesson, and takes down the lab that it has made. Machines are kept, without data.
+     */
+    public void stop() throws InterruptedException {
+        if (host.folder().saved(LessonChecker.OWNER_KEY).isPresent()) {
+            var machines = host.machines().filter(_ -> store.target().onMachines());
+            if (machines.isPresent()) {
+                new MachineReset(machines.get(), ProgressReporter.silent()).run();
+                var original = host.described().withNodes(machines.get().lab().nodes());
+                new UpAction(host.live(original), ProgressReporter.silent(), Duration.ZERO)
+                        .provisionAll();
+            } else {
+                down();
+            }
+        }
+        new LessonServices(host.folder()).stop();
+        new CommandLog(host.folder(), CommandCapture.READER).disable();
+        store.clear();
+    }
+
+    private void createLab(Lesson lesson, LessonProgress progress) throws InterruptedException {
+        var lessonSetup = lesson.startOf(progress.step());
+        if (store.target().onMachines()) {
+            new MachineReset(host.machines().orElseThrow(), ProgressReporter.silent()).run();
+        } else {
+            down();
+        }
+        new LessonServices(host.folder()).stop();
+        if (checker.canCreate(lessonSetup)) {
+            host.showProgress("Setting up the lab of this lesson …");
+            new LessonLabBuilder(
+                            host,
+                            new LessonLineRunner(host, checker, lesson, _ -> {}, true),
+                            progress)
+                    .build(lessonSetup);
+        }
+    }
+
+    private void down() {
+        if (host.folder().saved(LessonChecker.OWNER_KEY).isPresent()
+                && new CommandLog(host.folder(), "incident").isEnabled()) {
+            var _ = host.run(List.of("incident", "finish", "--give-up"), ""); // a lesson's own
+        }
+        var result = host.run(List.of("down"), "");
+        if (result.exit() != 0) {
+            throw LabException.unavailable(
+                    "cannot remove the existing lab: " + result.output().strip());
+        }
+    }
+}

@@ -1,0 +1,226 @@
+package turtlelab.labctl.teach.lesson;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import turtlelab.classroom.lesson.LessonLine;
+import turtlelab.classroom.lesson.LessonProgress;
+import turtlelab.classroom.lesson.LessonSetup;
+import turtlelab.classroom.lesson.check.CheckKeyword;
+import turtlelab.classroom.lesson.check.LessonPlaceholders;
+import turtlelab.common.base.Deadline;
+import turtlelab.common.base.InParallel;
+import turtlelab.common.client.NodeStatus;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.machine.MachineDriver;
+import turtlelab.labctl.lab.BootstrapConfig;
+import turtlelab.labctl.lab.Engine;
+import turtlelab.labctl.lab.Lab;
+import turtlelab.labctl.lab.LabFile;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.RelayMode;
+import turtlelab.labctl.lab.action.StartAction;
+import turtlelab.labctl.lab.preflight.LabPreflight;
+import turtlelab.labctl.render.ProgressReporter;
+import turtlelab.labctl.setting.LabSettings;
+
+/**
+ * A builder of a lesson's start state. Its nodes are existing machines, or local processes whose
+ * addresses, ports and heap come from the learner's lab file.
+ */
+record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress progress) {
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    private static final int FILL_BYTES = 200_000;
+    private static final int MAX_FILL_WRITES = 500;
+
+    /** Creates the start state; no node may have data. */
+    void build(LessonSetup lessonSetup) throws InterruptedException {
+        new LessonServices(host.folder()).start(lessonSetup);
+        runLines(lessonSetup.first());
+        if (lessonSetup.size() > 0) {
+            var lab = host.live(lab(lessonSetup));
+            provision(lab, lessonSetup);
+            if (lessonSetup.nodes() > 0) {
+                new StartAction(lab, ProgressReporter.silent(), TIMEOUT)
+                        .run(lab.lab().nodes().subList(0, lessonSetup.nodes()));
+            }
+            putKeys(lab, lessonSetup.keys());
+            if (lessonSetup.leader().isPresent()) {
+                transferLeadership(lessonSetup.leader().get());
+            }
+            lessonSetup.fill().ifPresent(key -> fill(lab, key));
+        }
+        runLines(lessonSetup.then());
+    }
+
+    private Lab lab(LessonSetup lessonSetup) {
+        var described = host.described();
+        var first = described.nodes().getFirst();
+        var programs = runner.checker().programs(runner.lesson());
+        var engine = programs.target().engineOf(lessonSetup);
+        if (programs.target().onMachines()) {
+            // The machines' own settings may include a longer election timeout.
+            return host.machines()
+                    .orElseThrow()
+                    .lab()
+                    .withSettings(settings(described.settings(), lessonSetup, engine))
+                    .withTls(lessonSetup.tls());
+        }
+        var lab =
+                described
+                        .withDriver(LabFile.defaults().driver())
+                        .withEngine(engine)
+                        .withSettings(settings(LabSettings.NONE, lessonSetup, engine))
+                        .withTls(lessonSetup.tls())
+                        .withNodes(List.of(new NodeSpec("turtle1", first.local(), first.vm())))
+                        .withNodes(lessonSetup.size());
+        return programs.etcd()
+                .filter(_ -> engine == Engine.ETCD)
+                .map(it -> lab.withBinary(lab.nodes(), it.toAbsolutePath().toString()))
+                .orElse(lab);
+    }
+
+    private LabSettings settings(LabSettings base, LessonSetup setup, Engine engine) {
+        var settings = base;
+        if (engine == Engine.ETCD) {
+            // The default differs by version. Lessons that ask for etcd were written for 3.4's.
+            settings = settings.with("pre-vote", String.valueOf(!setup.needsEtcd()));
+        }
+        if (runner.lesson().checks(CheckKeyword.REQUEST)) {
+            settings = settings.with("log-level", "debug");
+        }
+        for (var setting : setup.settings().entrySet()) {
+            runner.commands().scope().checkSetting(setting.getKey(), setting.getValue());
+            settings = settings.with(setting.getKey(), setting.getValue());
+        }
+        return settings;
+    }
+
+    private static void fill(LiveLab lab, String key) {
+        var node = lab.client(lab.lab().nodes().getFirst());
+
+        for (int i = 0; node.status().toOptional().filter(NodeStatus::isFull).isEmpty(); i++) {
+            if (i == MAX_FILL_WRITES) {
+                throw failed(
+                        "the quota is not reached: lower quota-backend-bytes under 'settings'");
+            }
+            var _ = node.put(key, "x".repeat(FILL_BYTES));
+        }
+    }
+
+    private void provision(LiveLab lab, LessonSetup lessonSetup) throws InterruptedException {
+        var nodes = lab.lab().nodes();
+        new LabPreflight(lab).check(nodes);
+        lab.prepare(host::showProgress);
+        lab.folder().record(lab.lab());
+        lab.folder().save(LessonChecker.OWNER_KEY, runner.lesson().name());
+        if (!(lab.driver() instanceof MachineDriver)) {
+            lab.folder().markShortLived();
+            lab.create(nodes, host::showProgress);
+            lab.faultDaemon()
+                    .setRelayMode(RelayMode.valueOf(lessonSetup.relay().toUpperCase(Locale.ROOT)));
+        }
+        var history = new ProgressStore(host.folder()).history().read();
+        var placeholders =
+                runner.checker().names(runner.lesson(), LabObserver.outline(lab), history);
+        var scope = runner.commands().scope();
+        lessonSetup
+                .waiting()
+                .forEach(
+                        it ->
+                                it.forEach(
+                                        (flag, value) ->
+                                                scope.checkSetting(
+                                                        flag, placeholders.expand(value))));
+        var initial =
+                nodes.stream()
+                        .filter(it -> flags(lessonSetup, nodes.indexOf(it)).isEmpty())
+                        .toList();
+        InParallel.forEach(
+                nodes,
+                node ->
+                        lab.provision(
+                                node,
+                                initial.contains(node)
+                                        ? BootstrapConfig.newCluster(
+                                                lab.lab().withNodes(initial), lab.driver())
+                                        : fromFlags(
+                                                flags(lessonSetup, nodes.indexOf(node)),
+                                                placeholders)));
+    }
+
+    private static Map<String, String> flags(LessonSetup lessonSetup, int index) {
+        return index < lessonSetup.nodes()
+                ? Map.of()
+                : lessonSetup.waiting().get(index - lessonSetup.nodes());
+    }
+
+    private static BootstrapConfig fromFlags(
+            Map<String, String> flags, LessonPlaceholders placeholders) {
+        var variables = new HashMap<String, String>();
+        flags.forEach(
+                (flag, value) ->
+                        variables.put(
+                                "ETCD_" + flag.toUpperCase(Locale.ROOT).replace('-', '_'),
+                                placeholders.expand(value)));
+        return BootstrapConfig.discovery(variables);
+    }
+
+    private void putKeys(LiveLab lab, Map<String, String> keys) throws InterruptedException {
+        var client = lab.client(lab.lab().nodes().getFirst());
+        for (var key : keys.entrySet()) {
+            BooleanSupplier put =
+                    () -> client.put(key.getKey(), key.getValue()).toOptional().isPresent();
+            if (!Deadline.in(LessonLineRunner.TIMEOUT, host.time())
+                    .await(LessonLineRunner.POLL_INTERVAL, put)) {
+                throw failed("the cluster does not accept the key " + key.getKey());
+            }
+        }
+    }
+
+    private void transferLeadership(String name) throws InterruptedException {
+        var deadline = Deadline.in(LessonLineRunner.TIMEOUT, host.time());
+        var state = runner.checker().observe(runner.lesson(), false);
+        while (!state.leader().equals(name) || !state.node(name).orElseThrow().isHealthy()) {
+            if (deadline.isOver()) {
+                throw failed(name + " does not become the leader");
+            }
+            var leader = state.node(state.leader());
+            var transferee = state.member(name);
+            if (leader.isPresent() && transferee.isPresent()) {
+                var at = leader.get().client();
+                var _ =
+                        host.run(
+                                List.of(
+                                        "ctl",
+                                        "--endpoints",
+                                        at,
+                                        "move-leader",
+                                        transferee.get().id()),
+                                "");
+            }
+            host.time().pause(LessonLineRunner.POLL_INTERVAL);
+            state = runner.checker().observe(runner.lesson(), false);
+        }
+    }
+
+    private void runLines(List<LessonLine> lines) throws InterruptedException {
+        for (var line : lines) {
+            var problem = runner.execute(line, progress);
+            if (problem.isPresent()) {
+                throw failed(problem.get());
+            }
+        }
+    }
+
+    private static LabException failed(String why) {
+        return LabException.unavailable(
+                "the lesson's lab is not ready, since %s%n`labctl lesson reset` tries again."
+                        .formatted(why));
+    }
+}

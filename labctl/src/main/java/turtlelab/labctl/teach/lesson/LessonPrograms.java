@@ -1,0 +1,153 @@
+package turtlelab.labctl.teach.lesson;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import turtlelab.classroom.lesson.Lesson;
+import turtlelab.classroom.lesson.LessonRequirement;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.labctl.lab.Engine;
+import turtlelab.labctl.lab.EtcdBinary;
+import turtlelab.labctl.lab.ProgramLocator;
+
+/** The programs that a lesson uses on this machine. */
+public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget target) {
+    /** Why the lesson cannot run here, with the fix; empty if it can. */
+    public Optional<String> obstacle() {
+        if (target.onMachines() && (target.engine() == Engine.ETCD || !suitsMachines())) {
+            return Optional.of(
+                    "it needs local processes: leave out --driver, and add --seat 1 to keep the"
+                            + " machines");
+        }
+        if (target.engine() == Engine.ETCD && locator.onPath("etcd").isEmpty()) {
+            return Optional.of(
+                    "there is no etcd on the PATH: apt install etcd-server, or pass --engine"
+                            + " turtled");
+        }
+        return lesson.needs().stream()
+                .sorted()
+                .filter(it -> !isMet(it))
+                .map(LessonPrograms::advice)
+                .findFirst();
+    }
+
+    private boolean suitsMachines() {
+        return !lesson.needs().contains(LessonRequirement.LOCAL)
+                && !lesson.uses("time")
+                && lesson.setups()
+                        .allMatch(it -> it.size() > 0 && it.serve().isEmpty() && !it.needsEtcd());
+    }
+
+    private boolean isMet(LessonRequirement need) {
+        return switch (need) {
+            case TURTLED -> target.engine() == Engine.TURTLED;
+            case LOCAL -> true;
+            case RESTORE, REVISION_BUMP -> !runsEtcd() || realEtcdutl().isPresent();
+            case KUBERNETES ->
+                    Stream.of("kube-apiserver", "kubectl")
+                            .allMatch(it -> locator.onPath(it).isPresent());
+            case ETCD_UPGRADE -> !upgrade().isEmpty();
+        };
+    }
+
+    private static String advice(LessonRequirement need) {
+        return switch (need) {
+            case TURTLED, LOCAL -> "it needs features that only turtled has: pass --engine turtled";
+            case RESTORE -> "there is no etcdutl or etcdctl beside etcd: apt install etcd-client";
+            case REVISION_BUMP ->
+                    "it needs etcd 3.5.10 or later with its etcdutl: add their folder to the PATH,"
+                            + " or pass --engine turtled";
+            case KUBERNETES ->
+                    "it needs kube-apiserver and kubectl on the PATH: see"
+                            + " https://kubernetes.io/releases/download/";
+            case ETCD_UPGRADE ->
+                    "it needs two consecutive minor versions of etcd, such as 3.4 and 3.5: add both"
+                            + " folders to the PATH";
+        };
+    }
+
+    private boolean runsEtcd() {
+        return target.engineOf(lesson.lessonSetup()) == Engine.ETCD;
+    }
+
+    /** The etcd that nodes begin with. */
+    Optional<Path> etcd() {
+        if (lesson.needs().contains(LessonRequirement.ETCD_UPGRADE)) {
+            return upgrade().stream().map(EtcdBinary::path).findFirst();
+        }
+        return locator.allOnPath("etcd")
+                .filter(
+                        it ->
+                                !lesson.needs().contains(LessonRequirement.REVISION_BUMP)
+                                        || ProgramLocator.restoreToolBeside(it)
+                                                .filter(tool -> tool.endsWith("etcdutl"))
+                                                .isPresent())
+                .findFirst();
+    }
+
+    /** An etcd and its next minor version; empty if the lesson needs none or one is missing. */
+    private List<EtcdBinary> upgrade() {
+        if (!lesson.needs().contains(LessonRequirement.ETCD_UPGRADE)) {
+            return List.of();
+        }
+        var all = locator.allOnPath("etcd").map(locator::inspect).toList();
+        return all.stream()
+                .flatMap(
+                        old ->
+                                all.stream()
+                                        .filter(it -> it.minor() == old.minor() + 1)
+                                        .map(it -> List.of(old, it)))
+                .findFirst()
+                .orElse(List.of());
+    }
+
+    Optional<EtcdBinary> newerEtcd() {
+        return upgrade().stream().skip(1).findFirst();
+    }
+
+    /** etcd's own client; empty if only ours is installed. */
+    Optional<Path> realEtcdctl() {
+        return locator.allOnPath("etcdctl").filter(it -> !ProgramLocator.isBundled(it)).findFirst();
+    }
+
+    /** The restore tool of the nodes' etcd; empty for turtled. */
+    Optional<Path> realEtcdutl() {
+        return runsEtcd() ? etcd().flatMap(ProgramLocator::restoreToolBeside) : Optional.empty();
+    }
+
+    /** The placeholders that name programs. */
+    Map<String, String> placeholders() {
+        var values = new HashMap<String, String>();
+        values.put("engine", target.engine().id());
+        values.put("etcdutl", etcdutlAsTyped());
+        newerEtcd()
+                .ifPresent(
+                        it ->
+                                values.putAll(
+                                        Map.of(
+                                                "newer-etcd",
+                                                it.path().toString(),
+                                                "newer-version",
+                                                "3." + it.minor())));
+        return values;
+    }
+
+    /** Each engine has its own, and the first on the PATH may be the other's. */
+    private String etcdutlAsTyped() {
+        var first = locator.onPath("etcdutl");
+        return realEtcdutl()
+                .map(
+                        it ->
+                                first.equals(Optional.of(it))
+                                        ? "etcdutl"
+                                        : ShellCommand.of(it.toString()).commandLine())
+                .orElseGet(
+                        () ->
+                                first.filter(ProgramLocator::isBundled).isPresent()
+                                        ? "etcdutl"
+                                        : "labctl etcdutl");
+    }
+}

@@ -1,0 +1,99 @@
+package turtlelab.labctl.teach.lesson;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import turtlelab.classroom.event.LabEvent;
+import turtlelab.classroom.lesson.Lesson;
+import turtlelab.classroom.lesson.LessonLine;
+import turtlelab.classroom.lesson.LessonMarkdown;
+import turtlelab.classroom.lesson.LessonProgress;
+import turtlelab.classroom.lesson.LessonStep;
+import turtlelab.classroom.lesson.check.LessonPlaceholders;
+import turtlelab.classroom.lesson.check.StepHistory;
+import turtlelab.classroom.lesson.format.LessonLineParser;
+
+/**
+ * The state of the current lesson after one check of its lab.
+ *
+ * @param isRecorded whether this step is read-only, because it needs etcd and none is installed
+ * @param unmet the sentences of its unmet conditions
+ */
+public record LessonSession(
+        Lesson lesson,
+        LessonProgress progress,
+        LessonPlaceholders placeholders,
+        boolean isRecorded,
+        List<String> unmet) {
+
+    public LessonStep step() {
+        return lesson.step(progress.step());
+    }
+
+    /** Whether nothing can be done before a reset. */
+    public boolean isLabMissing() {
+        return unmet.contains(LessonChecker.GONE) || unmet.contains(LessonChecker.NOT_READY);
+    }
+
+    /** The text of this step. */
+    public String text() {
+        return placeholders.expand(step().recorded().filter(_ -> isRecorded).orElse(step().text()));
+    }
+
+    /** The commands in the text that a lesson may run, as they appear there. */
+    public List<String> commands() {
+        return runnable().map(placeholders::expand).toList();
+    }
+
+    /** The command of this number, from 1. */
+    LessonLine command(int number) {
+        return LessonLineParser.ofText(runnable().toList().get(number - 1)).orElseThrow();
+    }
+
+    private Stream<String> runnable() {
+        return LessonMarkdown.commands(isRecorded ? "" : step().text()).stream()
+                .filter(it -> LessonLineParser.ofText(it).isPresent());
+    }
+
+    /** The step's graded question. */
+    public Optional<LessonStep.LiveQuestion> question() {
+        return step().question()
+                .filter(_ -> !isRecorded)
+                .map(
+                        it ->
+                                new LessonStep.LiveQuestion(
+                                        placeholders.expand(it.ask()),
+                                        it.choices().stream().map(placeholders::expand).toList()));
+    }
+
+    /** Whether the learner did something that only a reset undoes. */
+    public boolean isDeadEnd() {
+        return unmet.stream().anyMatch(it -> it.endsWith(StepHistory.DEAD_END));
+    }
+
+    /** The hints that were asked for. */
+    public List<String> hints() {
+        return step().hints().stream()
+                .limit(progress.here().hints())
+                .map(placeholders::expand)
+                .toList();
+    }
+
+    /** Its question; the right answer is in it only once the step is met. */
+    public Optional<LabEvent.Prediction> prediction() {
+        return step().predict()
+                .map(
+                        it ->
+                                new LabEvent.Prediction(
+                                        placeholders.expand(it.ask()),
+                                        it.answers(),
+                                        Optional.of(progress.here().chosen()).filter(n -> n > 0),
+                                        Optional.of(it.right()).filter(_ -> progress.met()),
+                                        Optional.of(placeholders.expand(it.because()))
+                                                .filter(_ -> progress.met())));
+    }
+
+    LessonSession with(LessonProgress other) {
+        return new LessonSession(lesson, other, placeholders, isRecorded, unmet);
+    }
+}

@@ -1,0 +1,121 @@
+package turtlelab.labctl.teach.lesson;
+
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import turtlelab.classroom.event.LabEvent;
+import turtlelab.classroom.event.LabEventSource;
+import turtlelab.classroom.lesson.LessonStep.LiveQuestion;
+import turtlelab.classroom.lesson.MarkdownHtml;
+import turtlelab.classroom.lesson.format.InvalidLessonException;
+import turtlelab.common.base.Clock;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.ProgramLocator;
+
+/** An event source that publishes the learner's progress every second. */
+public final class LessonSource implements LabEventSource {
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+    private final ProgressStore store;
+    private final LessonChecker checker;
+
+    public LessonSource(LabFolder folder, Supplier<Optional<LiveLab>> lab) {
+        store = new ProgressStore(folder);
+        checker = new LessonChecker(folder, lab, ProgramLocator.ofThisMachine(System.getenv()));
+    }
+
+    @Override
+    public void follow(Consumer<LabEvent> listener) throws InterruptedException {
+        while (true) {
+            poll().ifPresent(listener);
+            Clock.SYSTEM.pause(POLL_INTERVAL);
+        }
+    }
+
+    private Optional<LabEvent> poll() throws InterruptedException {
+        try {
+            return Optional.of(checker.check().map(this::event).orElseGet(this::none));
+        } catch (InvalidLessonException | LabException | UncheckedIOException _) {
+            return Optional.empty(); // a lesson or a lab is being replaced concurrently
+        }
+    }
+
+    private LabEvent.Lesson event(LessonSession session) {
+        var lesson = session.lesson();
+        var progress = session.progress();
+        var notice = store.notice();
+        var unmet = session.unmet().stream().findFirst();
+        var why =
+                Optional.of(session.placeholders().expand(lesson.why()))
+                        .filter(_ -> progress.isFinished());
+        var texts = new ArrayList<>(List.of(lesson.goal(), session.text()));
+        texts.addAll(session.hints());
+        var controls = controls(session);
+        texts.addAll(controls.choices());
+        Stream.of(unmet, why, notice, controls.question())
+                .flatMap(Optional::stream)
+                .forEach(texts::add);
+        session.prediction()
+                .ifPresent(
+                        it -> {
+                            texts.add(it.ask());
+                            texts.addAll(it.answers());
+                            it.because().ifPresent(texts::add);
+                        });
+        return new LabEvent.Lesson(
+                lesson.name(),
+                lesson.title(),
+                lesson.goal(),
+                progress.step(),
+                progress.steps(),
+                session.text(),
+                session.prediction(),
+                unmet,
+                session.hints(),
+                why,
+                notice,
+                html(texts.stream()),
+                Optional.of(controls));
+    }
+
+    private static LabEvent.StepControls controls(LessonSession session) {
+        var question = session.question();
+        return new LabEvent.StepControls(
+                session.progress().began(),
+                session.commands(),
+                question.map(LiveQuestion::ask),
+                question.map(LiveQuestion::choices).orElse(List.of()),
+                session.lesson().uses("incident"));
+    }
+
+    private static Optional<Map<String, String>> html(Stream<String> texts) {
+        return Optional.of(texts.distinct().collect(Collectors.toMap(it -> it, MarkdownHtml::of)));
+    }
+
+    private LabEvent.Lesson none() {
+        var notice = store.notice();
+        return new LabEvent.Lesson(
+                "",
+                "",
+                "",
+                0,
+                0,
+                "",
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                notice,
+                html(notice.stream()),
+                Optional.empty());
+    }
+}

@@ -1,0 +1,159 @@
+package turtlelab.labctl.teach.lesson;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import turtlelab.classroom.lesson.Lesson;
+import turtlelab.classroom.lesson.LessonStep;
+import turtlelab.classroom.lesson.LessonStep.Variant;
+import turtlelab.common.base.Json;
+
+/**
+ * A verifier that walks through a lesson with the {@code labctl lesson} commands, first with each
+ * step's solution, then with its wrong attempt and its alternative.
+ *
+ * @param labctl runs a command in a directory without a lab
+ * @param output receives what a learner would see
+ * @param stage receives short progress messages
+ */
+public record LessonVerifier(
+        Function<List<String>, LessonHost.CommandResult> labctl,
+        Consumer<String> output,
+        Consumer<String> stage) {
+    private static final int GREEN = 0;
+    private static final int RED = 7;
+
+    /** An exception that ends the verification at the first failure. */
+    private static final class DefectException extends Exception {
+        private static final long serialVersionUID = 1;
+
+        DefectException(String what) {
+            super(what);
+        }
+    }
+
+    /**
+     * The first defect of the lesson; empty if it passes.
+     *
+     * @param startArgs the arguments of {@code lesson start}
+     */
+    public Optional<String> findDefect(Lesson lesson, List<String> startArgs) {
+        try {
+            expect("it does not start", "start", startArgs);
+            solveSteps(lesson, lesson.steps().size());
+            expect("it cannot be reset", "reset", List.of());
+            var _ = isRed("after a reset the first step");
+            if (lesson.steps().stream()
+                    .anyMatch(it -> has(it, Variant.WRONG) || has(it, Variant.ALTERNATIVE))) {
+                for (int number = 1; number <= lesson.steps().size(); number++) {
+                    advanceTo(number);
+                    tryVariants(lesson, number);
+                }
+            }
+            return Optional.empty();
+        } catch (DefectException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void solveSteps(Lesson lesson, int count) throws DefectException {
+        for (int number = 1; number <= count; number++) {
+            advanceTo(number);
+            var name = lesson.step(number).name();
+            if (isRed("step '%s'".formatted(name))) {
+                solve(name, Variant.SOLVE);
+            } else {
+                stage.accept(name + " is skipped: there is no etcd on the PATH");
+            }
+        }
+    }
+
+    private void advanceTo(int number) throws DefectException {
+        if (number > 1) {
+            expect("it does not advance", "next", List.of());
+        }
+    }
+
+    private void tryVariants(Lesson lesson, int number) throws DefectException {
+        var step = lesson.step(number);
+        if (!isRed("step '%s'".formatted(step.name()))) {
+            return;
+        }
+        if (has(step, Variant.WRONG)) {
+            run(step.name(), Variant.WRONG);
+            var result = check();
+            if (result.exit() != RED) {
+                throw new DefectException("'%s' accepts its wrong attempt".formatted(step.name()));
+            }
+            var feedback = Json.read(result.output());
+            stage.accept(
+                    step.name()
+                            + " rejects its wrong attempt: "
+                            + feedback.at("/unmet/0").asText());
+            if (feedback.path("deadEnd").asBoolean()) {
+                expect("it cannot be reset", "reset", List.of());
+                solveSteps(lesson, number - 1);
+                advanceTo(number);
+            } else if (has(step, Variant.UNDO)) {
+                run(step.name(), Variant.UNDO);
+                var _ = isRed("after its undo, step '%s'".formatted(step.name()));
+            }
+        }
+        solve(step.name(), has(step, Variant.ALTERNATIVE) ? Variant.ALTERNATIVE : Variant.SOLVE);
+    }
+
+    private static boolean has(LessonStep step, Variant variant) {
+        return !step.lines(variant).isEmpty();
+    }
+
+    private void solve(String name, Variant variant) throws DefectException {
+        var what = variant == Variant.SOLVE ? "solution" : variant.toString();
+        run(name, variant);
+        expect("'%s' is red after its %s".formatted(name, what), "check", List.of("--json"));
+        stage.accept(name + " accepts its " + what);
+    }
+
+    private void run(String name, Variant variant) throws DefectException {
+        expect(
+                "'%s' of '%s' fails".formatted(variant, name),
+                "solve",
+                List.of("--strict", "--variant=" + variant));
+    }
+
+    private LessonHost.CommandResult check() {
+        return labctl.apply(List.of("lesson", "check", "--json"));
+    }
+
+    /** Requires the check to fail; returns false for a recorded step. */
+    private boolean isRed(String what) throws DefectException {
+        var result = check();
+        if (result.exit() == GREEN && Json.read(result.output()).path("recorded").asBoolean()) {
+            return false;
+        }
+        if (result.exit() != RED) {
+            throw new DefectException(
+                    result.exit() == GREEN
+                            ? what + " is green before anything was done"
+                            : what + " cannot be checked:\n" + result.output());
+        }
+        if (result.output().contains(LessonChecker.GONE)
+                || result.output().contains(LessonChecker.NOT_READY)) {
+            throw new DefectException(what + " has no lab");
+        }
+        return true;
+    }
+
+    private void expect(String error, String subcommand, List<String> more) throws DefectException {
+        var result =
+                labctl.apply(
+                        Stream.concat(Stream.of("lesson", subcommand), more.stream()).toList());
+        if (!subcommand.equals("check") && !subcommand.equals("reset")) {
+            result.output().lines().forEach(output);
+        }
+        if (result.exit() != GREEN) {
+            throw new DefectException(error + ":\n" + result.output());
+        }
+    }
+}

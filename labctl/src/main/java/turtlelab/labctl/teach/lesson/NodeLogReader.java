@@ -1,0 +1,126 @@
+package turtlelab.labctl.teach.lesson;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import turtlelab.classroom.lesson.check.LabFact;
+import turtlelab.classroom.lesson.check.ServedRequest;
+import turtlelab.common.base.InParallel;
+import turtlelab.common.base.Json;
+import turtlelab.common.text.AtomicFile;
+import turtlelab.labctl.lab.LiveLab;
+
+/**
+ * A reader of what the nodes have logged since its last call, in any process. At debug level both
+ * engines log each request, so a lesson sees the requests of every client.
+ *
+ * @param cursors a file with a hash of the last lines that were read from each node
+ */
+record NodeLogReader(Path cursors) {
+    private static final int MAX_LINES = 3000;
+    private static final int MAX_REQUESTS = 100;
+
+    /** One line is not enough to find the place again: a fatal error has no time stamp. */
+    private static final int CURSOR_LINES = 20;
+
+    private static final Set<String> MONITORING =
+            Set.of(
+                    "Status",
+                    "MemberList",
+                    "Alarm",
+                    "Authenticate",
+                    "LeaseLeases",
+                    "LeaseTimeToLive");
+
+    /** The new lines of each node. */
+    record NewLines(Map<String, List<String>> byNode) {
+        static final NewLines NONE = new NewLines(Map.of());
+
+        /** The latest requests of clients, in the order of their arrival. */
+        List<ServedRequest> requests() {
+            var all = new ArrayList<Map.Entry<String, ServedRequest>>();
+            byNode.forEach(
+                    (node, lines) ->
+                            lines.stream()
+                                    .filter(it -> it.contains("request stats") && it.contains("{"))
+                                    .map(it -> Json.read(it.substring(it.indexOf('{'))))
+                                    .filter(it -> it.has("response type"))
+                                    .forEach(
+                                            it ->
+                                                    all.add(
+                                                            Map.entry(
+                                                                    it.path("start time").asText(),
+                                                                    request(node, it)))));
+            var requests =
+                    all.stream()
+                            .sorted(Map.Entry.comparingByKey())
+                            .map(Map.Entry::getValue)
+                            .filter(
+                                    it ->
+                                            !MONITORING.contains(it.method())
+                                                    && !LiveLabReader.isOwn(it))
+                            .toList();
+            return requests.subList(Math.max(0, requests.size() - MAX_REQUESTS), requests.size());
+        }
+
+        /** A fact for each node that has logged one of these texts. */
+        Map<String, String> facts(List<String> texts) {
+            var facts = new HashMap<String, String>();
+            byNode.forEach(
+                    (node, lines) ->
+                            texts.stream()
+                                    .filter(
+                                            text ->
+                                                    lines.stream()
+                                                            .anyMatch(it -> it.contains(text)))
+                                    .forEach(
+                                            text ->
+                                                    facts.put(
+                                                            LabFact.LOGGED.key(node, text),
+                                                            "yes")));
+            return facts;
+        }
+    }
+
+    private static ServedRequest request(String node, JsonNode stats) {
+        return new ServedRequest(
+                node,
+                stats.path("response type").asText().replaceFirst(".*/", ""),
+                stats.path("response size").asLong() > 0,
+                stats.path("request content").asText());
+    }
+
+    NewLines read(LiveLab lab) throws InterruptedException, IOException {
+        var nodes = lab.lab().nodes();
+        var tails = InParallel.map(nodes, it -> lab.lastLogLines(it, MAX_LINES));
+        var before = Json.read(Files.exists(cursors) ? Files.readString(cursors) : "{}");
+        var after = new HashMap<String, Integer>();
+        var lines = new HashMap<String, List<String>>();
+        for (int i = 0; i < nodes.size(); i++) {
+            var name = nodes.get(i).name();
+            var tail = tails.get(i);
+            lines.put(name, linesAfter(tail, before.path(name).asInt()));
+            after.put(name, tail.isEmpty() ? before.path(name).asInt() : cursor(tail));
+        }
+        AtomicFile.writePrivately(cursors, Json.write(after));
+        return new NewLines(lines);
+    }
+
+    static List<String> linesAfter(List<String> tail, int cursor) {
+        int end = tail.size();
+        while (end > 0 && cursor(tail.subList(0, end)) != cursor) {
+            end--;
+        }
+        return tail.subList(end, tail.size());
+    }
+
+    static int cursor(List<String> lines) {
+        return lines.subList(Math.max(0, lines.size() - CURSOR_LINES), lines.size()).hashCode();
+    }
+}

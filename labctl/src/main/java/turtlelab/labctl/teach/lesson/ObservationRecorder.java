@@ -1,0 +1,110 @@
+package turtlelab.labctl.teach.lesson;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import turtlelab.classroom.lesson.Lesson;
+import turtlelab.classroom.lesson.check.CheckKeyword;
+import turtlelab.classroom.lesson.check.LessonObservation;
+import turtlelab.classroom.lesson.check.ObservedLab;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.Deadline;
+import turtlelab.labctl.fault.FaultStore;
+import turtlelab.labctl.lab.LiveLab;
+
+/**
+ * A recorder of the lab's state, and of the requests served since the last observation. Requests
+ * are paired with the state that is observed after them. So labctl also records before each of its
+ * commands, and processes take turns.
+ */
+record ObservationRecorder(ProgressStore store, Supplier<Optional<LiveLab>> lab, Lesson lesson) {
+    private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(10);
+
+    /** A file's lock keeps out other processes only. */
+    private static final ReentrantLock IN_PROCESS = new ReentrantLock(true);
+
+    private interface LogConsumer {
+        ObservedLab accept(NodeLogReader.NewLines lines) throws InterruptedException;
+    }
+
+    /**
+     * Records the pending events, and returns the state.
+     *
+     * @param measures whether to time a write
+     */
+    ObservedLab observe(boolean measures) throws InterruptedException {
+        return withNewLines(lines -> record(lines, measures));
+    }
+
+    /** Records the pending requests, before a command changes the state. */
+    void flush() throws InterruptedException {
+        if (lesson.checks(CheckKeyword.REQUEST)) {
+            var _ =
+                    withNewLines(
+                            lines ->
+                                    lines.requests().isEmpty() && logged(lines).isEmpty()
+                                            ? ObservedLab.NOTHING
+                                            : record(lines, false));
+        }
+    }
+
+    private ObservedLab record(NodeLogReader.NewLines lines, boolean measures)
+            throws InterruptedException {
+        long at = FaultStore.now();
+        var live = lab.get();
+        var state =
+                live.isEmpty()
+                        ? ObservedLab.NOTHING
+                        : new LabObserver(live.get(), lesson).observe(measures);
+        lines.requests()
+                .forEach(
+                        it ->
+                                store.history()
+                                        .add(LessonObservation.of(at, it, state.unmeasured())));
+        var logged = logged(lines);
+        if (!logged.isEmpty()) {
+            store.history().add(LessonObservation.of(at, state.unmeasured().with(logged)));
+        }
+        return state;
+    }
+
+    private Map<String, String> logged(NodeLogReader.NewLines lines) {
+        return lines.facts(lesson.values(CheckKeyword.LOGGED));
+    }
+
+    private ObservedLab withNewLines(LogConsumer consumer) throws InterruptedException {
+        var live =
+                lab.get()
+                        .filter(
+                                _ ->
+                                        lesson.checks(CheckKeyword.REQUEST)
+                                                || lesson.checks(CheckKeyword.LOGGED));
+        if (live.isEmpty() || !IN_PROCESS.tryLock(LOCK_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+            return consumer.accept(NodeLogReader.NewLines.NONE);
+        }
+        var cursors = store.logCursors();
+        try (var file =
+                FileChannel.open(
+                        cursors.resolveSibling("observing"),
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.WRITE)) {
+            // The holder may be suspended. Without the lock, a request is at worst recorded twice.
+            var deadline = Deadline.in(LOCK_TIMEOUT, Clock.SYSTEM);
+            while (file.tryLock() == null && !deadline.isOver()) {
+                Clock.SYSTEM.pause(Duration.ofMillis(20));
+            }
+            return consumer.accept(new NodeLogReader(cursors).read(live.get()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            IN_PROCESS.unlock();
+        }
+    }
+}

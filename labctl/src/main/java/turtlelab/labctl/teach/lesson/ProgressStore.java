@@ -1,0 +1,199 @@
+package turtlelab.labctl.teach.lesson;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import turtlelab.classroom.lesson.LessonProgress;
+import turtlelab.classroom.lesson.format.RawLesson;
+import turtlelab.common.text.AtomicFile;
+import turtlelab.drivers.exec.FileTree;
+import turtlelab.labctl.lab.Engine;
+import turtlelab.labctl.lab.LabFolder;
+
+/**
+ * The stored lesson state of one learner, in {@code .lab-lessons} beside the lab's directory
+ * ({@code .lab-3-lessons} for a seat). It survives {@code down}. Several processes may use it at
+ * once.
+ */
+public final class ProgressStore {
+    /** Separates the messages in the teacher's notice. */
+    public static final String NOTICE_SEPARATOR = "\n\n";
+
+    private static final JsonMapper JSON = LessonHistory.JSON;
+    private static final String PROGRESS = "progress.json";
+
+    private static final String FAILING = "failing-check";
+    private final Path path;
+
+    public ProgressStore(LabFolder folder) {
+        path = folder.path().resolveSibling(folder.path().getFileName() + "-lessons");
+    }
+
+    /** The learner's progress; empty if no lesson is active. Contacts no node. */
+    public Optional<LessonProgress> progress() {
+        try {
+            var text = read(PROGRESS);
+            return text.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(JSON.readValue(text.get(), LessonProgress.class));
+        } catch (JsonProcessingException _) {
+            return Optional.empty(); // `lesson start` writes it anew
+        }
+    }
+
+    /** The teacher's notice, kept until the learner has read it and continued. */
+    public Optional<String> notice() {
+        return read("notice");
+    }
+
+    /** Stores the teacher's notice, replacing an earlier one. */
+    public void setNotice(String text) {
+        write("notice", text);
+    }
+
+    /** Deletes the notice once the learner has read it and continued. */
+    public void dropNotice() {
+        FileTree.remove(path.resolve("notice"));
+    }
+
+    /** The names of the completed lessons. */
+    public List<String> finished() {
+        return read("finished").orElse("").lines().toList();
+    }
+
+    /** The folder or pack that the latest lesson came from; empty for those of labctl. */
+    public Optional<Path> origin() {
+        return read("origin").filter(it -> !it.isEmpty()).map(Path::of);
+    }
+
+    /** Where the latest lesson ran. */
+    public LessonTarget target() {
+        return new LessonTarget(
+                read("engine").equals(Optional.of(Engine.ETCD.id())) ? Engine.ETCD : Engine.TURTLED,
+                read("machines").equals(Optional.of("true")));
+    }
+
+    /** The feedback of the latest check, while its step is unmet. Contacts no node. */
+    public Optional<String> failingCheck() {
+        return read(FAILING).filter(it -> !it.isEmpty());
+    }
+
+    void setFailingCheck(String feedback) {
+        if (!failingCheck().orElse("").equals(feedback)) {
+            write(FAILING, feedback);
+        }
+    }
+
+    Path logCursors() {
+        return path.resolve("log-cursors.json");
+    }
+
+    /** The files of the latest lesson, as they were when it was started. */
+    RawLesson draft() {
+        return new RawLesson(
+                read("folder").orElse(""),
+                path.toString(),
+                Map.of(
+                        RawLesson.RULES, read(RawLesson.RULES).orElse(""),
+                        RawLesson.TEXT, read(RawLesson.TEXT).orElse("")));
+    }
+
+    /** Replaces the current lesson. */
+    void begin(
+            RawLesson rawLesson, Optional<Path> origin, LessonTarget target, LessonProgress first) {
+        clear();
+        write("engine", target.engine().id());
+        write("machines", String.valueOf(target.onMachines()));
+        rawLesson.files().forEach(this::write);
+        write("folder", rawLesson.folder());
+        write("origin", origin.map(Path::toString).orElse(""));
+        try {
+            Files.createDirectories(scratch());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        write(PROGRESS, json(first));
+    }
+
+    /** Clears the current lesson, but keeps the list of completed ones. */
+    void clear() {
+        Stream.of(
+                        path.resolve(PROGRESS),
+                        history().file(),
+                        path.resolve(FAILING),
+                        logCursors(),
+                        scratch())
+                .forEach(FileTree::remove);
+    }
+
+    /** Updates the progress, unless it has moved to another step meanwhile. */
+    LessonProgress change(LessonProgress seen, UnaryOperator<LessonProgress> change) {
+        synchronized (ProgressStore.class) { // a file's lock keeps out other processes only
+            try (var file = FileChannel.open(path.resolve("lock"), CREATE, WRITE);
+                    var _ = file.lock()) {
+                var now = progress().filter(it -> it.isAtTheStepOf(seen));
+                var next = now.map(change);
+                next.filter(it -> !next.equals(now)).ifPresent(this::store);
+                return next.orElse(seen);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    private void store(LessonProgress progress) {
+        write(PROGRESS, json(progress));
+        if (progress.isFinished() && !finished().contains(progress.lesson())) {
+            write("finished", read("finished").orElse("") + progress.lesson() + "\n");
+        }
+    }
+
+    private static String json(LessonProgress progress) {
+        return JSON.valueToTree(progress).toString();
+    }
+
+    LessonHistory history() {
+        return new LessonHistory(path.resolve("history.jsonl"));
+    }
+
+    /** For files that solutions write. */
+    Path scratch() {
+        return path.resolve("scratch");
+    }
+
+    /** The directory of background services. */
+    Path services() {
+        return path.resolve("services");
+    }
+
+    private Optional<String> read(String name) {
+        try {
+            return Optional.of(Files.readString(path.resolve(name)));
+        } catch (NoSuchFileException _) {
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void write(String name, String text) {
+        try {
+            AtomicFile.writePrivately(Files.createDirectories(path).resolve(name), text);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package turtlelab.labctl.teach.lesson;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import turtlelab.classroom.lesson.Lesson;
+import turtlelab.classroom.lesson.check.CheckKeyword;
+import turtlelab.classroom.lesson.check.LabFact;
+import turtlelab.common.labclock.ClockSpeed;
+import turtlelab.common.labclock.RaftStatusReport;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.slowmotion.TimeController;
+
+/** A collector of the {@link LabFact}s about Raft and slow motion, for a lesson that needs them. */
+record RaftFactCollector(LiveLab lab, Lesson lesson) {
+    private static final List<CheckKeyword> KEYWORDS =
+            List.of(CheckKeyword.TIME, CheckKeyword.ROLE, CheckKeyword.ENTRY, CheckKeyword.HELD);
+
+    void addTo(Map<String, String> facts) throws InterruptedException {
+        if (KEYWORDS.stream().noneMatch(lesson::checks) && !lesson.uses("time")) {
+            return;
+        }
+        var time = new TimeController(lab);
+        facts.put(
+                LabFact.TIME.key(),
+                lab.faultDaemon().pace() == ClockSpeed.HAND ? "paused" : "running");
+        time.nodes().forEach((node, report) -> addNode(facts, node, report));
+        if (lab.faultDaemon().isRunning()) {
+            var kinds = new HashMap<String, Set<String>>();
+            time.held()
+                    .forEach(
+                            it ->
+                                    kinds.computeIfAbsent(it.link().from(), _ -> new TreeSet<>())
+                                            .add(it.kind()));
+            kinds.forEach((node, it) -> facts.put(LabFact.HELD.key(node), String.join(" ", it)));
+        }
+    }
+
+    private void addNode(Map<String, String> facts, String node, RaftStatusReport report) {
+        facts.put(LabFact.ROLE.key(node), report.standing().office().label());
+        facts.put(LabFact.LAST_INDEX.key(node), String.valueOf(report.log().last()));
+        facts.put(LabFact.COMMIT_INDEX.key(node), String.valueOf(report.log().commit()));
+        var keys = lesson.values(CheckKeyword.ENTRY);
+        for (var entry : report.log().entries()) {
+            if (keys.contains(entry.key())) {
+                facts.put(
+                        LabFact.ENTRY_INDEX.key(node, entry.key()), String.valueOf(entry.index()));
+            }
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package turtlelab.labctl.teach.view.source;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import turtlelab.classroom.event.LabEvent;
+import turtlelab.classroom.event.LabEventSource;
+import turtlelab.classroom.journal.EventJournal;
+import turtlelab.common.base.Clock;
+import turtlelab.labctl.lab.LiveLab;
+
+/** A monitor that feeds a journal from a lab directory, where labs may be created and destroyed. */
+public final class LabMonitor implements AutoCloseable {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    private static final Duration FIRST_POLL_TIMEOUT = Duration.ofSeconds(5);
+
+    private final Supplier<Optional<LiveLab>> currentLab;
+    private final EventJournal journal;
+
+    private final PollerGroup pollers;
+    private final CountDownLatch firstPoll = new CountDownLatch(1);
+    private Optional<LabWatcher> watcher = Optional.empty();
+
+    /**
+     * Starts polling.
+     *
+     * @param extraSources additional sources that need no lab
+     */
+    public LabMonitor(
+            Supplier<Optional<LiveLab>> currentLab,
+            EventJournal journal,
+            Clock time,
+            List<LabEventSource> extraSources) {
+        this.currentLab = currentLab;
+        this.journal = journal;
+
+        pollers = new PollerGroup(time);
+        pollers.add("lab", this::poll);
+        extraSources.forEach(source -> pollers.add(afterFirstPoll(source), journal::publish));
+    }
+
+    /** An earlier event would make the view report that there is no lab. */
+    private LabEventSource afterFirstPoll(LabEventSource source) {
+        return listener -> {
+            var _ = firstPoll.await(FIRST_POLL_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+            source.follow(listener);
+        };
+    }
+
+    private Duration poll() {
+        try {
+            return follow();
+        } finally {
+            firstPoll.countDown();
+        }
+    }
+
+    private synchronized Duration follow() {
+        var lab = currentLab.get();
+        if (lab.isEmpty()) {
+            stop();
+            journal.publish(new LabEvent.Lab("", "", List.of()));
+            journal.publish(new LabEvent.Members(List.of()));
+            journal.publish(new LabEvent.Faults(List.of()));
+            journal.publish(new LabEvent.Clock(1, false, ""));
+            return POLL_INTERVAL;
+        }
+        if (watcher.isEmpty()) {
+            watcher = Optional.of(new LabWatcher(lab.get(), journal));
+        }
+        watcher.get().follow(lab.get());
+        return POLL_INTERVAL;
+    }
+
+    private synchronized void stop() {
+        watcher.ifPresent(LabWatcher::close);
+        watcher = Optional.empty();
+    }
+
+    @Override
+    public void close() {
+        pollers.close();
+        stop();
+    }
+}

@@ -1,0 +1,187 @@
+package turtlelab.labctl.teach.incident;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import turtlelab.classroom.incident.IncidentAttempt;
+import turtlelab.classroom.incident.IncidentCatalog;
+import turtlelab.labctl.fault.FaultInjector;
+import turtlelab.labctl.fault.FaultStore;
+import turtlelab.labctl.fault.model.FaultSpec;
+import turtlelab.labctl.fixture.LabctlRun;
+import turtlelab.labctl.fixture.RecordingDriver;
+import turtlelab.labctl.fixture.TestLabs;
+import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.render.ProgressReporter;
+import turtlelab.labctl.teach.canary.ChangeLog;
+import turtlelab.labctl.teach.canary.ServedChange;
+import turtlelab.labctl.teach.incident.scenario.IncidentScenario;
+
+/** Tests with nodes that respond but hold no keys, so no canary starts. */
+class IncidentSessionIT {
+    @TempDir Path folder;
+    private final RecordingDriver driver = new RecordingDriver();
+
+    @BeforeEach
+    void createLab() throws IOException {
+        TestLabs.writeFile(folder, 91, 3);
+        assertThat(labctl("up").exitCode()).isZero();
+    }
+
+    @AfterEach
+    void end() {
+        driver.close();
+    }
+
+    private LabctlRun labctl(String line) {
+        return LabctlRun.labctl(folder, driver, line.split(" ", -1));
+    }
+
+    private IncidentStore store() {
+        return new IncidentStore(new LabFolder(folder.resolve(".lab")));
+    }
+
+    private void open() {
+        var cast = Map.of("node", "turtle3", "other", "turtle1", "url", "");
+        store().prepare();
+        store().commands().enable();
+        store().save(new IncidentAttempt("amnesia", cast, false, FaultStore.now(), List.of()));
+    }
+
+    @Test
+    void everyIncidentHasItsOwnScenario() {
+        assertThat(
+                        IncidentCatalog.all().stream()
+                                .map(it -> IncidentScenario.of(it.name()).getClass())
+                                .distinct())
+                .hasSameSizeAs(IncidentCatalog.all());
+    }
+
+    @Test
+    void aLabThatMayHoldKeysIsLeftAlone() {
+        var refused = labctl("incident start molasses");
+        assertThat(refused.exitCode()).isEqualTo(2);
+        assertThat(refused.err()).contains("keys of yours", "--replace");
+        assertThat(driver.running()).hasSize(3);
+    }
+
+    @Test
+    void aMisspeltNameLeavesTheLabIntact() {
+        assertThat(labctl("incident start molases --replace").err()).contains("'molasses'");
+        assertThat(driver.running()).hasSize(3);
+    }
+
+    @Test
+    void stepsAndHintsAreCountedAcrossRunsOfLabctl() {
+        open();
+        labctl("status");
+        labctl("stop turtle2");
+        assertThat(labctl("incident hint").out()).contains("Hint 1 of 3", "turtle3");
+        assertThat(labctl("incident").out()).contains("steps 1,", "Points so far: 95 of 100");
+    }
+
+    @Test
+    void theReportExistsOnlyAfterTheEndAndIsDeletedWithTheLab() {
+        open();
+        assertThat(labctl("incident report").exitCode()).isEqualTo(2);
+        var early = labctl("incident finish");
+        assertThat(early.exitCode()).isEqualTo(7);
+        assertThat(early.out()).startsWith("Service is not back");
+        var givenUp = labctl("incident finish --give-up");
+        assertThat(givenUp.exitCode()).isEqualTo(7);
+        var report = givenUp.out();
+        assertThat(report).contains("older copy", "Not finished", "Points: 0 of 100");
+        assertThat(labctl("incident report").out()).isEqualTo(report);
+        labctl("down");
+        assertThat(folder.resolve(".lab")).doesNotExist();
+    }
+
+    @Test
+    void anIncidentSurvivesDownAndGivingUpThenLeavesNothing() {
+        open();
+        assertThat(labctl("down").err()).contains("still open");
+        assertThat(labctl("incident finish").exitCode()).isEqualTo(7);
+        assertThat(labctl("incident finish --give-up").out()).contains("labctl down [step]");
+        assertThat(folder.resolve(".lab")).doesNotExist();
+        assertThat(folder.resolve(".lab-commands")).doesNotExist();
+    }
+
+    @Test
+    void theSolutionIsNotRunInAnotherLab() {
+        open();
+        var solved = labctl("incident solve");
+        assertThat(solved.out()).doesNotContain("replace");
+        assertThat(solved.err()).contains("the incident's lab is gone");
+    }
+
+    @Test
+    void downRemovesWhatABrokenStartHasLeft() {
+        store().prepare();
+        labctl("down");
+        assertThat(folder.resolve(".lab")).doesNotExist();
+    }
+
+    @Test
+    void aDamagedRecordNamesItsFix() throws IOException {
+        open();
+        Files.writeString(store().path().resolve("shift.json"), "{\"name\":");
+        assertThat(labctl("incident").err()).contains("damaged", "--replace");
+    }
+
+    @Test
+    void aHiddenFaultIsInNoListAndIsHealedOnlyByItsKindAndNode() throws InterruptedException {
+        var lab = TestLabs.live(store().folder().recorded().orElseThrow(), driver, folder);
+        new FaultInjector(lab, ProgressReporter.silent())
+                .addHidden(FaultSpec.parse("kill turtle2"));
+        for (var line : List.of("status", "status --json", "fault list", "fault list --json")) {
+            assertThat(labctl(line).out()).doesNotContain("kill");
+        }
+        for (var guess : List.of("--all", "1", "kill turtle1", "pause turtle2")) {
+            assertThat(labctl("fault heal " + guess).exitCode()).isZero();
+            assertThat(driver.running()).hasSize(2);
+        }
+        assertThat(labctl("fault heal kill turtle2").out()).contains("healed: kill turtle2");
+        assertThat(driver.running()).hasSize(3);
+    }
+
+    @Test
+    void aRefusedStartChangesNothing() {
+        for (var line :
+                List.of(
+                        "time-travel --engine etcd",
+                        "molasses --driver vagrant",
+                        "molasses --driver netns")) {
+            assertThat(labctl("incident start --replace " + line).exitCode()).as(line).isEqualTo(2);
+            assertThat(driver.running()).hasSize(3);
+            assertThat(store().isOpen()).isFalse();
+        }
+    }
+
+    @Test
+    void aChangeByAnotherClientIsAStepInTheTimeline() {
+        open();
+        long now = FaultStore.now();
+        new ChangeLog(store().path()).append(new ServedChange(now, now, "turtle1", "compaction"));
+
+        assertThat(labctl("incident finish --give-up").out())
+                .contains("steps 1,", "compaction, served by turtle1 [step]");
+    }
+
+    @Test
+    void theLabOfALessonNeedsNoConsent() throws InterruptedException {
+        var lab = TestLabs.live(store().folder().recorded().orElseThrow(), driver, folder);
+        assertThat(new LabReplacementGuard(lab).reasonToKeep()).isPresent();
+
+        lab.folder().save("lesson", "verdict");
+
+        assertThat(new LabReplacementGuard(lab).reasonToKeep()).isEmpty();
+    }
+}

@@ -1,0 +1,66 @@
+package turtlelab.labctl.teach.lesson;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import turtlelab.classroom.lesson.LessonMarkdown;
+import turtlelab.classroom.lesson.LessonStep;
+import turtlelab.classroom.lesson.check.CheckKeyword;
+import turtlelab.classroom.lesson.format.LessonLineParser;
+
+class BuiltInLessonsTest {
+    @Test
+    void theLessonsAreBuiltInAndEachHasWhatANewcomerNeeds() {
+        var lessonCatalog = BuiltInLessons.fromClassPath();
+        assertThat(lessonCatalog.names())
+                .startsWith("first-cluster")
+                .contains("at-three", "backup");
+        for (var rawLesson : lessonCatalog.sources()) {
+            var lesson = rawLesson.parse();
+            var earlier =
+                    lessonCatalog.names().subList(0, lessonCatalog.names().indexOf(lesson.name()));
+            assertThat(lesson.after().stream().toList()).as(lesson.name()).isSubsetOf(earlier);
+            assertThat(lesson.minutes()).isBetween(5, 20);
+            assertThat(lesson.steps())
+                    .as(lesson.name())
+                    .anyMatch(step -> step.predict().isPresent())
+                    .noneMatch(step -> step.hints().isEmpty())
+                    .noneMatch(step -> step.lines(LessonStep.Variant.ALTERNATIVE).isEmpty())
+                    .noneMatch(step -> step.lines(LessonStep.Variant.WRONG).isEmpty());
+            assertThat(lesson.track()).as(lesson.name()).isNotEmpty();
+            assertThat(
+                            lesson.steps().stream()
+                                    .flatMap(it -> LessonMarkdown.commands(it.text()).stream()))
+                    .as("commands that the page can run")
+                    .allMatch(it -> LessonLineParser.ofText(it).isPresent());
+            assertThat(
+                            Stream.of(CheckKeyword.RAN, CheckKeyword.READ, CheckKeyword.WRITE)
+                                    .flatMap(it -> lesson.values(it).stream()))
+                    .as("typed commands that %s grades", lesson.name())
+                    .isSubsetOf("check");
+        }
+    }
+
+    @Test
+    void theyAreFoundInAJarThatListsNoFolders(@TempDir Path folder) throws IOException {
+        var jar = folder.resolve("a b.jar");
+        try (var zip = new ZipOutputStream(Files.newOutputStream(jar), UTF_8)) {
+            for (var name :
+                    List.of("x/README.md", "x/01-one/lesson.yaml", "y/02-two/lesson.yaml")) {
+                zip.putNextEntry(new ZipEntry(name));
+            }
+        }
+        var anchor = URI.create("jar:" + jar.toUri() + "!/x/README.md").toURL();
+        assertThat(BuiltInLessons.around(anchor).names()).containsExactly("one");
+    }
+}

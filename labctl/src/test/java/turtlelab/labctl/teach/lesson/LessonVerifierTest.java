@@ -1,0 +1,68 @@
+package turtlelab.labctl.teach.lesson;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import turtlelab.classroom.lesson.Lesson;
+
+class LessonVerifierTest {
+    private final Lesson lesson =
+            BuiltInLessons.fromClassPath().find("locks").orElseThrow().parse();
+    private final List<String> verbs = new ArrayList<>();
+
+    /** Verifies a lesson whose checks exit with these codes, in order. */
+    private Optional<String> findDefect(Integer... checks) {
+        var codes = new ArrayDeque<>(List.of(checks));
+        Function<List<String>, LessonHost.CommandResult> labctl =
+                words -> {
+                    verbs.add(
+                            words.contains("solve")
+                                    ? words.getLast().replace("--variant=", "")
+                                    : words.get(1));
+                    return new LessonHost.CommandResult(
+                            words.contains("check") ? codes.remove() : 0, "{}");
+                };
+        return new LessonVerifier(labctl, _ -> {}, _ -> {}).findDefect(lesson, List.of("locks"));
+    }
+
+    @Test
+    void eachStepIsPlayedWithAllThreeVariants() {
+        assertThat(findDefect(7, 0, 7, 0, 7, 0, 7, 7, 7, 7, 0, 7, 7, 0, 7, 7, 0)).isEmpty();
+        assertThat(verbs)
+                .startsWith("start", "check", "solve", "check", "next")
+                .containsSubsequence("reset", "wrong", "undo", "alternative")
+                .endsWith("wrong", "check", "alternative", "check");
+    }
+
+    @Test
+    void anAcceptedWrongAttemptIsFound() {
+        assertThat(findDefect(7, 0, 7, 0, 7, 0, 7, 7, 0))
+                .contains("'take' accepts its wrong attempt");
+    }
+
+    @Test
+    void aRejectedAlternativeIsFound() {
+        assertThat(findDefect(7, 0, 7, 0, 7, 0, 7, 7, 7, 7, 7).orElseThrow())
+                .startsWith("'take' is red after its alternative");
+    }
+
+    @Test
+    void aStepThatIsGreenByItselfIsFound() {
+        assertThat(findDefect(7, 0, 0)).contains("step 'asleep' is green before anything was done");
+    }
+
+    @Test
+    void aSolutionThatSolvesNothingIsFound() {
+        assertThat(findDefect(7, 7).orElseThrow()).startsWith("'take' is red after its solution");
+    }
+
+    @Test
+    void aResetThatLeavesTheStepGreenIsFound() {
+        assertThat(findDefect(7, 0, 7, 0, 7, 0, 0).orElseThrow()).startsWith("after a reset");
+    }
+}

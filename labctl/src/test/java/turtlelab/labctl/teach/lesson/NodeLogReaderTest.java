@@ -1,0 +1,58 @@
+package turtlelab.labctl.teach.lesson;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import turtlelab.classroom.lesson.check.ServedRequest;
+import turtlelab.common.base.Json;
+
+class NodeLogReaderTest {
+    private static String stats(int time, String method, int size, String content) {
+        return Json.write(
+                Map.of(
+                        "msg",
+                        "request stats",
+                        "start time",
+                        "0" + time,
+                        "response type",
+                        "/etcdserverpb.KV/" + method,
+                        "response size",
+                        size,
+                        "request content",
+                        content));
+    }
+
+    @Test
+    void requestsOfAllNodesAreOrderedByArrivalWithoutProbesAndPartialLines() {
+        var lines =
+                new NodeLogReader.NewLines(
+                        Map.of(
+                                "a",
+                                        List.of(
+                                                stats(3, "Range", 28, "x"),
+                                                stats(4, "Status", -1, ""),
+                                                "request stats {\"sta"),
+                                "b",
+                                        List.of(
+                                                "DEBUG " + stats(1, "Put", 0, "y"),
+                                                stats(2, "Range", 28, "x limit:1000003 "))));
+
+        assertThat(lines.requests())
+                .containsExactly(
+                        new ServedRequest("b", "Put", false, "y"),
+                        new ServedRequest("a", "Range", true, "x"));
+    }
+
+    @Test
+    void aRepeatedErrorIsNewAndAReplacedLogIsReadWhole() {
+        int cursor = NodeLogReader.cursor(List.of("1 start", "fatal"));
+
+        assertThat(
+                        NodeLogReader.linesAfter(
+                                List.of("1 start", "fatal", "2 start", "fatal"), cursor))
+                .containsExactly("2 start", "fatal");
+        assertThat(NodeLogReader.linesAfter(List.of("3 start"), cursor)).containsExactly("3 start");
+    }
+}

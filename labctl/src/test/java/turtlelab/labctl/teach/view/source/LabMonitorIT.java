@@ -1,0 +1,145 @@
+package turtlelab.labctl.teach.view.source;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import turtlelab.classroom.event.LabEvent;
+import turtlelab.classroom.event.LabEventSource;
+import turtlelab.classroom.journal.EventJournal;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.Deadline;
+import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.fixture.NeedsEtcd;
+import turtlelab.common.fixture.ThoroughMode;
+import turtlelab.labctl.client.NodeClient;
+import turtlelab.labctl.fault.action.KillFault;
+import turtlelab.labctl.fixture.TestLabs;
+import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.action.DownAction;
+import turtlelab.labctl.lab.action.StartAction;
+import turtlelab.labctl.lab.action.UpAction;
+import turtlelab.labctl.render.ProgressReporter;
+
+/** Runs on real etcd, which has no Raft inspector, so everything is observed from outside. */
+class LabMonitorIT {
+    private static final Duration LIMIT = TestTimeouts.ofSeconds(60);
+
+    private final List<LabEvent> seen = new CopyOnWriteArrayList<>();
+    private final EventJournal journal =
+            new EventJournal(
+                    InstantSource.system(),
+                    Clock.SYSTEM,
+                    Duration.ofMillis(50),
+                    it -> seen.add(it.event()));
+
+    @TempDir Path folder;
+
+    @Test
+    @NeedsEtcd
+    void aLabIsFollowedFromBeforeItIsCreatedUntilItIsDown() throws InterruptedException {
+        var state = new LabFolder(folder.resolve(".lab"));
+        var lab = LiveLab.on(TestLabs.threeTurtles(171).withNodes(1), state);
+        Supplier<Optional<LiveLab>> raised = () -> state.recorded().map(_ -> lab);
+        try (var _ = new LabMonitor(raised, journal, Clock.SYSTEM, List.of())) {
+            await(() -> seen.contains(new LabEvent.Caption("No lab exists.")));
+            try {
+                new UpAction(lab, ProgressReporter.silent(), LIMIT).run();
+                await(() -> journal.view().member("turtle1").isPresent());
+                keysArePublishedAndABurstIsCounted(lab);
+                aNodeThatWasKilledIsFoundAgain(lab);
+            } finally {
+                new DownAction(lab, ProgressReporter.silent(), Duration.ofSeconds(5)).run();
+            }
+            await(() -> journal.view().nodes().isEmpty());
+        }
+    }
+
+    @Test
+    void noOtherSourcePublishesBeforeTheFirstPoll() throws InterruptedException {
+        var other = new LabEvent.Unlisted(1);
+        var spoken = new CountDownLatch(1);
+        Supplier<Optional<LiveLab>> slowly =
+                () -> {
+                    var _ = Uninterruptibles.awaitUninterruptibly(spoken, Duration.ofMillis(200));
+                    return Optional.empty();
+                };
+        LabEventSource source =
+                listener -> {
+                    listener.accept(other);
+                    spoken.countDown();
+                };
+        try (var _ = new LabMonitor(slowly, journal, Clock.SYSTEM, List.of(source))) {
+            await(() -> seen.contains(other));
+            assertThat(seen.getFirst()).isNotEqualTo(other);
+        }
+    }
+
+    /** Repeated several times, because the watchers run on their own threads. */
+    @RepeatedTest(10)
+    void anExistingLabIsPublishedBeforeAnyEventAboutIt() throws InterruptedException {
+        var lab = LiveLab.on(TestLabs.threeTurtles(172), new LabFolder(folder.resolve(".lab")));
+        try (var _ = new LabMonitor(() -> Optional.of(lab), journal, Clock.SYSTEM, List.of())) {
+            await(() -> !seen.isEmpty());
+            assertThat(seen.getFirst()).isInstanceOf(LabEvent.Lab.class);
+        }
+    }
+
+    private void keysArePublishedAndABurstIsCounted(LiveLab lab) throws InterruptedException {
+        put(lab, "long", "x".repeat(100));
+        var cut = Optional.of("x".repeat(KeyWatcher.MAX_SHOWN_CHARS) + "…");
+        await(() -> seen.contains(new LabEvent.Key(2, "long", cut, false)));
+
+        int large = ThoroughMode.times(2, 20); // the watcher backs off for seconds after each
+        for (int i = 0; i < 20; i++) {
+            put(lab, "large", "x".repeat(i < large ? 1_200_000 : 1));
+        }
+        put(lab, "last", "v");
+        await(() -> has("last"));
+        long listed = seen.stream().filter(LabEvent.Key.class::isInstance).count();
+        long counted =
+                seen.stream()
+                        .mapToLong(it -> it instanceof LabEvent.Unlisted(long n) ? n : 0)
+                        .sum();
+        assertThat(listed + counted).isEqualTo(22);
+    }
+
+    private void aNodeThatWasKilledIsFoundAgain(LiveLab lab) throws InterruptedException {
+        var nodes = lab.lab().nodes();
+        new KillFault(lab, nodes.getFirst()).inject();
+        await(() -> journal.view().condition("turtle1") == LabEvent.Health.STOPPED);
+
+        new StartAction(lab, ProgressReporter.silent(), LIMIT).run(nodes);
+        put(lab, "again", "v");
+        await(() -> has("again") && journal.view().leader().isPresent());
+    }
+
+    private boolean has(String key) {
+        return seen.stream()
+                .anyMatch(it -> it instanceof LabEvent.Key told && told.key().equals(key));
+    }
+
+    private static void put(LiveLab lab, String key, String value) {
+        var node = new NodeClient(lab.endpoints(), LIMIT);
+        assertThat(node.put(key, value).toOptional()).isPresent();
+    }
+
+    private void await(BooleanSupplier condition) throws InterruptedException {
+        var deadline = Deadline.in(LIMIT, Clock.SYSTEM);
+        for (long last = 0; !condition.getAsBoolean(); last = journal.poll(last).last()) {
+            assertThat(deadline.isOver()).as("over, after %s", seen).isFalse();
+        }
+    }
+}
