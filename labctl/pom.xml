@@ -128,6 +128,10 @@
         <directory>lessons</directory>
         <targetPath>turtlelab/labctl/teach/lesson/lessons</targetPath>
       </resource>
+      <resource>
+        <directory>incidents</directory>
+        <targetPath>turtlelab/labctl/teach/lesson/incidents</targetPath>
+      </resource>
     </resources>
     <plugins>
       <plugin>

@@ -122,6 +122,7 @@ class SplitClusterIT {
         assertThat(Json.read(lab.run("status --json").output()).findValuesAsText("split"))
                 .hasSize(3);
         assertThat(Json.read(lab.succeed("labs --json")).at("/0/healthy").asInt()).isLessThan(3);
+        assertThat(lab.run("status turtle1").exitCode()).isEqualTo(5);
         for (var command : List.of("up --timeout 10", "doctor", "status")) {
             var result = lab.run(command);
             assertThat(result.exitCode())

@@ -17,11 +17,16 @@ public final class TheHealth {
 
     public static Question<NodeHealth> of(NodeSpec turtle) {
         return Question.about("the health of " + turtle.name())
-                .answeredBy(
-                        actor ->
-                                new ClusterProbe(RunTheLab.as(actor).lab().live())
-                                        .probe(turtle)
-                                        .health());
+                .answeredBy(actor -> health(actor, turtle));
+    }
+
+    /** No node of a split lab is healthy, since clients get different data from each. */
+    private static NodeHealth health(Actor actor, NodeSpec turtle) {
+        var probe = new ClusterProbe(RunTheLab.as(actor).lab().live());
+        var report = probe.probe(turtle);
+        return report.isHealthy() && Waits.get(probe::probeRoles).split().isPresent()
+                ? NodeHealth.UNHEALTHY
+                : report.health();
     }
 
     /** The nodes that are not healthy, and whether they form separate clusters. */

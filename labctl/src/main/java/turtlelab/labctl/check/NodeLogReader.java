@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import turtlelab.labctl.lab.LogCursor;
 
 /** A reader of the new lines in the log of a node of either engine. */
 final class NodeLogReader {
@@ -20,12 +21,12 @@ final class NodeLogReader {
     private static final int EXCERPT_LINES = 5;
 
     private final Supplier<List<String>> tail;
-    private Optional<String> lastRead;
+    private LogCursor cursor;
 
     /** Skips what the log has now. */
     NodeLogReader(Supplier<List<String>> tail) {
         this.tail = tail;
-        this.lastRead = tail.get().reversed().stream().findFirst();
+        this.cursor = LogCursor.after(tail.get());
     }
 
     /** The lines of a part of the log. */
@@ -50,10 +51,10 @@ final class NodeLogReader {
     /** The lines since the previous call, as far as the tail reaches. */
     Part next() {
         var lines = tail.get();
-        int from = lastRead.map(lines::lastIndexOf).orElse(-1) + 1;
+        var part = new Part(cursor.newLines(lines));
         if (!lines.isEmpty()) {
-            lastRead = Optional.of(lines.getLast());
+            cursor = LogCursor.after(lines);
         }
-        return new Part(lines.subList(from, lines.size()));
+        return part;
     }
 }

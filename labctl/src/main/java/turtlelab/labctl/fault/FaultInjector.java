@@ -59,8 +59,8 @@ public final class FaultInjector {
     }
 
     /** Injects a fault that is not listed, and is healed only when named. */
-    public void addHidden(FaultSpec spec) throws InterruptedException {
-        var _ = add(spec, true, Fault::hide);
+    public Fault addHidden(FaultSpec spec) throws InterruptedException {
+        return add(spec, true, Fault::hide);
     }
 
     private Fault add(FaultSpec spec, boolean force, UnaryOperator<Fault> modifier)

@@ -1,5 +1,7 @@
 package turtlelab.labctl.architecture;
 
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import turtlelab.common.architecture.LayeringRules;
@@ -32,6 +34,14 @@ class ArchitectureTest implements LayeringRules {
     @Test
     void onlyBenchAndAotTrainingUseGrpc() {
         LAYERS.only(List.of("bench", "aot"), "turtlelab.api..", "io.grpc..")
+                .check(LAYERS.classes());
+    }
+
+    @Test
+    void theClassroomPackagesHaveNoCycles() {
+        slices().matching("turtlelab.labctl.teach.(*)..")
+                .should()
+                .beFreeOfCycles()
                 .check(LAYERS.classes());
     }
 }

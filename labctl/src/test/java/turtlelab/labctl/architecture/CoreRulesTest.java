@@ -71,8 +71,6 @@ class CoreRulesTest {
                                 .filter(it -> it.matches("(labctl|features)/(?!lab/status/).*")))
                 .containsExactly(
                         "labctl/cli/lifecycle/RestartCommand",
-                        "labctl/teach/incident/scenario/SlowLeaderScenario",
-                        "labctl/teach/incident/scenario/SplitBootstrapScenario",
                         "labctl/teach/lesson/LabObserver",
                         "labctl/teach/view/source/NodeHealthTracker",
                         "labctl/teach/view/source/NodeWatcher");

@@ -1,11 +1,12 @@
 package turtlelab.classroom.incident;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
- * The definition of an incident. Its texts may contain placeholders in braces, which {@link
- * IncidentAttempt} expands.
+ * The texts and the par of an incident.
  *
  * @param headline the pager's first line; names no node
  * @param hints from the vaguest to the most explicit
@@ -34,4 +35,27 @@ public record Incident(
      * @param key a substring that identifies it among the learner's commands
      */
     public record Symptom(String command, String key, String shows) {}
+
+    /** Returns a copy in which this function has expanded the placeholders of every text. */
+    public Incident expand(UnaryOperator<String> expand) {
+        var symptoms = new ArrayList<Symptom>();
+        for (var symptom : debrief.symptoms()) {
+            symptoms.add(
+                    new Symptom(
+                            expand.apply(symptom.command()),
+                            expand.apply(symptom.key()),
+                            expand.apply(symptom.shows())));
+        }
+        return new Incident(
+                name,
+                expand.apply(headline),
+                expand.apply(pager),
+                par,
+                hints.stream().map(expand).toList(),
+                new Debrief(
+                        expand.apply(debrief.cause()),
+                        symptoms,
+                        expand.apply(debrief.repair()),
+                        expand.apply(debrief.worse())));
+    }
 }

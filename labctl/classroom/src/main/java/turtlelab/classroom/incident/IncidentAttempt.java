@@ -2,18 +2,24 @@ package turtlelab.classroom.incident;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
  * One learner's attempt at an incident.
  *
- * @param cast the values of the placeholders in the incident's texts
+ * @param cast the nodes that have the roles {@code node} and {@code other}
  * @param blind whether the incident was chosen at random, which hides its name
  * @param began wall-clock milliseconds
+ * @param incident its texts, expanded for this lab
  */
 public record IncidentAttempt(
-        String name, Map<String, String> cast, boolean blind, long began, List<Remark> remarks) {
-
+        String name,
+        Map<String, String> cast,
+        boolean blind,
+        long began,
+        List<Remark> remarks,
+        Incident incident) {
     /** An event, timed in milliseconds since the start. */
     public record Remark(long at, Kind kind, String text) {}
 
@@ -31,28 +37,13 @@ public record IncidentAttempt(
     public IncidentAttempt {
         cast = Map.copyOf(cast);
         remarks = List.copyOf(remarks);
-        if (IncidentCatalog.named(name).isEmpty()) {
-            throw new IllegalArgumentException("no incident is called " + name);
-        }
-    }
-
-    public Incident incident() {
-        return IncidentCatalog.named(name).orElseThrow();
-    }
-
-    /** Expands the placeholders in one of the incident's texts. */
-    public String expand(String text) {
-        var result = text;
-        for (var part : cast.entrySet()) {
-            result = result.replace("{" + part.getKey() + "}", part.getValue());
-        }
-        return result;
+        Objects.requireNonNull(incident);
     }
 
     /** Returns a copy with a remark at this wall-clock time. */
     public IncidentAttempt with(Kind kind, String text, long now) {
         var more = Stream.concat(remarks.stream(), Stream.of(new Remark(now - began, kind, text)));
-        return new IncidentAttempt(name, cast, blind, began, more.toList());
+        return new IncidentAttempt(name, cast, blind, began, more.toList(), incident);
     }
 
     public int count(Kind kind) {
@@ -61,9 +52,9 @@ public record IncidentAttempt(
 
     /** Returns a copy with the next hint, if one is left. */
     public IncidentAttempt hinted(long now) {
-        var hints = incident().hints();
+        var hints = incident.hints();
         int given = count(Kind.HINT);
-        return given < hints.size() ? with(Kind.HINT, expand(hints.get(given)), now) : this;
+        return given < hints.size() ? with(Kind.HINT, hints.get(given), now) : this;
     }
 
     /** The hints given so far. */

@@ -18,7 +18,7 @@ public record IncidentReport(AttemptRecord history) {
         var attempt = history.shift();
         var out = new WrappedText(width);
         out.text("PAGER  ", attempt.incident().headline());
-        out.text("       ", attempt.expand(attempt.incident().pager()));
+        out.text("       ", attempt.incident().pager());
         out.line("");
         gauges.forEach(it -> out.text("", it));
         attempt.hints().forEach(it -> out.text("Hint: ", it));
@@ -39,8 +39,8 @@ public record IncidentReport(AttemptRecord history) {
         }
         out.heading("How to see it");
         for (var symptom : debrief.symptoms()) {
-            out.line(INDENT + attempt.expand(symptom.command()));
-            out.text(INDENT.repeat(3), attempt.expand(symptom.shows()));
+            out.line(INDENT + symptom.command());
+            out.text(INDENT.repeat(3), symptom.shows());
         }
         part(out, "The repair", debrief.repair());
         part(out, "What would have made it worse", debrief.worse());
@@ -48,9 +48,9 @@ public record IncidentReport(AttemptRecord history) {
         return out.lines();
     }
 
-    private void part(WrappedText out, String heading, String text) {
+    private static void part(WrappedText out, String heading, String text) {
         out.heading(heading);
-        out.text(INDENT, history.shift().expand(text));
+        out.text(INDENT, text);
     }
 
     private void points(WrappedText out, String heading) {
@@ -77,7 +77,7 @@ public record IncidentReport(AttemptRecord history) {
             json.put("name", attempt.name());
         }
         json.put("state", history.state().name().toLowerCase(Locale.ROOT).replace('_', '-'));
-        json.put("headline", incident.headline()).put("pager", attempt.expand(incident.pager()));
+        json.put("headline", incident.headline()).put("pager", incident.pager());
         json.put("seconds", history.millis() / 1000).put("steps", history.changes());
         json.put("parSeconds", incident.par().millis() / 1000);
         json.put("parSteps", incident.par().steps());
@@ -95,16 +95,12 @@ public record IncidentReport(AttemptRecord history) {
     }
 
     private void reveal(ObjectNode json) {
-        var attempt = history.shift();
-        var debrief = attempt.incident().debrief();
-        json.put("lostWrites", history.lost()).put("cause", attempt.expand(debrief.cause()));
-        json.put("repair", attempt.expand(debrief.repair()))
-                .put("worse", attempt.expand(debrief.worse()));
+        var debrief = history.shift().incident().debrief();
+        json.put("lostWrites", history.lost()).put("cause", debrief.cause());
+        json.put("repair", debrief.repair()).put("worse", debrief.worse());
         var signs = json.putArray("signs");
         for (var symptom : debrief.symptoms()) {
-            signs.addObject()
-                    .put("command", attempt.expand(symptom.command()))
-                    .put("shows", attempt.expand(symptom.shows()));
+            signs.addObject().put("command", symptom.command()).put("shows", symptom.shows());
         }
         var timeline = json.putArray("timeline");
         for (var entry : new IncidentTimeline(history).entries()) {

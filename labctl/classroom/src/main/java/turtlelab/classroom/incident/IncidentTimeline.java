@@ -21,7 +21,7 @@ public record IncidentTimeline(AttemptRecord history) {
                 new Entry(
                         0,
                         "The pager rings. From now on `%s` shows the cause."
-                                .formatted(attempt.expand(symptom.command()))));
+                                .formatted(symptom.command())));
         history.outages().forEach(it -> all.addAll(of(it)));
         var first = firstSymptom();
         history.steps().forEach(it -> all.add(of(it, first.equals(Optional.of(it)))));

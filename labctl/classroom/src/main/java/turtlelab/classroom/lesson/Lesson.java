@@ -17,6 +17,7 @@ import turtlelab.classroom.lesson.check.ValueCapture;
  * @param track the group that it is listed in; may be empty
  * @param after the prerequisite lesson
  * @param captures values captured from the cluster or from command output, by placeholder name
+ * @param isIncident whether it is the setup, the symptoms and the repair of an incident
  */
 public record Lesson(
         String name,
@@ -29,7 +30,8 @@ public record Lesson(
         LessonSetup lessonSetup,
         Map<String, ValueCapture> captures,
         List<LessonStep> steps,
-        String why) {
+        String why,
+        boolean isIncident) {
 
     /** The step of this number, from 1. */
     public LessonStep step(int number) {

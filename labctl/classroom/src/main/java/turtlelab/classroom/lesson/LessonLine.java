@@ -33,6 +33,9 @@ public sealed interface LessonLine {
     /** An answer to the step's question. */
     record Answer(String text) implements LessonLine {}
 
+    /** An operation on a node or a key. */
+    record Operation(LabOperation kind, String subject, int times) implements LessonLine {}
+
     /** What it waits for. */
     default Stream<Clauses> clauses() {
         return this instanceof Until(var state) ? Stream.of(state) : Stream.of();

@@ -14,7 +14,6 @@ import java.util.Optional;
  * @param nodes the number of nodes that bootstrap the cluster
  * @param waiting the flags of further nodes that are created but not started; those without flags
  *     are initial members too
- * @param fill a key that is overwritten until the quota is exceeded
  * @param then lines run last
  */
 public record LessonSetup(
@@ -28,7 +27,6 @@ public record LessonSetup(
         List<Map<String, String>> waiting,
         Map<String, String> keys,
         Optional<String> leader,
-        Optional<String> fill,
         List<LessonLine> then) {
 
     /** How many nodes are made. */

@@ -11,7 +11,8 @@ class ArchitectureTest implements LayeringRules {
             PackageLayers.of(
                     "turtlelab.classroom.",
                     List.of("page", "room"),
-                    List.of("web", "lesson", "incident", "journal"),
+                    List.of("web", "lesson", "journal"),
+                    List.of("incident"),
                     List.of("state", "action"),
                     List.of("event"));
 

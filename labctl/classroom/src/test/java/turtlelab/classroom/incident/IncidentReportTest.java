@@ -3,7 +3,6 @@ package turtlelab.classroom.incident;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class IncidentReportTest {
@@ -58,21 +57,5 @@ class IncidentReportTest {
         assertThat(String.join("\n", lines))
                 .contains("?[2J?")
                 .doesNotContain("\033", "x".repeat(200));
-    }
-
-    @Test
-    void everyIncidentIsRenderedInFullAndFitsTheTerminal() {
-        assertThat(IncidentCatalog.all()).hasSize(8);
-        for (var incident : IncidentCatalog.all()) {
-            var attempt =
-                    IncidentFixtures.attempt(incident.name(), false).hinted(0).hinted(0).hinted(0);
-            var report =
-                    new IncidentReport(IncidentFixtures.repaired(attempt, List.of(), List.of()));
-            assertThat(attempt.hints()).hasSize(3);
-            assertThat(
-                            Stream.of(report.pager(List.of(), 80), report.debrief(80))
-                                    .flatMap(List::stream))
-                    .allSatisfy(it -> assertThat(it).doesNotContain("{").hasSizeLessThan(81));
-        }
     }
 }

@@ -77,6 +77,10 @@ final class FaultAddCommand implements Callable<Integer> {
     @Option(names = "--force", description = "Do not ask before causing quorum loss.")
     private boolean force;
 
+    /** For the setup of an incident. */
+    @Option(names = "--hidden", hidden = true)
+    private boolean hidden;
+
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
@@ -102,7 +106,7 @@ final class FaultAddCommand implements Callable<Integer> {
         var faultInjector = new FaultInjector(options.existing(), ProgressReporter.silent());
         Fault fault;
         try {
-            fault = faultInjector.add(spec, force);
+            fault = hidden ? faultInjector.addHidden(spec) : faultInjector.add(spec, force);
         } catch (QuorumAtRiskException e) {
             if (!confirm(e.warning())) {
                 throw e;

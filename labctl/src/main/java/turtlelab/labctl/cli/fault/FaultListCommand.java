@@ -23,7 +23,7 @@ import turtlelab.labctl.fault.schedule.RandomScript;
 import turtlelab.labctl.fault.schedule.ScriptCatalog;
 import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.render.TerminalTable;
-import turtlelab.labctl.teach.incident.IncidentStore;
+import turtlelab.labctl.teach.lesson.IncidentStore;
 
 /** {@code labctl fault list}. */
 @Command(

@@ -23,6 +23,7 @@ import turtlelab.labctl.cli.support.LabOptions;
             IncidentFinishCommand.class,
             IncidentSolveCommand.class,
             IncidentReportCommand.class,
+            IncidentNewCommand.class,
             IncidentTestCommand.class
         },
         footer = {

@@ -2,22 +2,18 @@ package turtlelab.labctl.cli.incident;
 
 import java.util.List;
 import turtlelab.classroom.incident.AttemptRecord;
-import turtlelab.classroom.incident.Incident;
-import turtlelab.classroom.incident.IncidentCatalog;
 import turtlelab.classroom.incident.IncidentReport;
 import turtlelab.common.base.Json;
+import turtlelab.labctl.cli.lesson.ExerciseFinder;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
-import turtlelab.labctl.fault.model.InvalidFaultException;
 import turtlelab.labctl.teach.incident.IncidentSession;
-import turtlelab.labctl.teach.incident.IncidentStore;
+import turtlelab.labctl.teach.lesson.IncidentStore;
 
 /** A helper of the incident commands that finds the open incident and prints it. */
 record IncidentConsole(LabOptions options, boolean json) {
-    static Incident named(String name) {
-        var names = IncidentCatalog.all().stream().map(Incident::name).toList();
-        return IncidentCatalog.named(InvalidFaultException.oneOf("incident", name, names))
-                .orElseThrow();
+    ExerciseFinder finder() {
+        return new ExerciseFinder(options.session(), true);
     }
 
     IncidentStore store() {
@@ -25,7 +21,7 @@ record IncidentConsole(LabOptions options, boolean json) {
     }
 
     IncidentSession session() {
-        return IncidentSession.of(store(), options::find)
+        return IncidentSession.of(IncidentHost.of(options))
                 .orElseThrow(() -> OptionValues.invalid("no incident is open: " + nextSteps()));
     }
 
@@ -35,7 +31,7 @@ record IncidentConsole(LabOptions options, boolean json) {
     }
 
     void status() throws InterruptedException {
-        var session = IncidentSession.of(store(), options::find);
+        var session = IncidentSession.of(IncidentHost.of(options));
         if (session.isEmpty()) {
             print(json ? "{ \"state\" : \"none\" }" : "No incident is open: " + nextSteps() + ".");
             return;

@@ -12,7 +12,7 @@ import turtlelab.labctl.cli.support.LabOptions;
 @Command(
         name = "hint",
         header = "Take the next hint, for " + IncidentScore.HINT_COST + " points.",
-        description = "There are three; the last gives the fix. Reading them again is free.",
+        description = "The last one gives the fix. Reading them again is free.",
         footer = {"%nExample:", "  labctl incident hint"})
 final class IncidentHintCommand implements Callable<Integer> {
     @Mixin private final LabOptions options = new LabOptions();

@@ -1,13 +1,17 @@
 package turtlelab.labctl.cli.incident;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import turtlelab.classroom.incident.IncidentCatalog;
+import picocli.CommandLine.Parameters;
 import turtlelab.common.base.Json;
+import turtlelab.labctl.cli.lesson.ExerciseFinder;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.render.TerminalTable;
@@ -20,6 +24,12 @@ import turtlelab.labctl.render.TerminalTable;
 final class IncidentListCommand implements Callable<Integer> {
     @Mixin private final SessionMixin run = new SessionMixin();
 
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "PACK",
+            description = "A pack or a folder; else labctl's own incidents.")
+    private @Nullable Path pack;
+
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
@@ -27,7 +37,9 @@ final class IncidentListCommand implements Callable<Integer> {
     public Integer call() {
         var table = new TerminalTable("NAME", "PAR", "PAGER MESSAGE");
         var all = JsonNodeFactory.instance.arrayNode();
-        for (var incident : IncidentCatalog.all()) {
+        var origin = Optional.ofNullable(pack).map(run.session().folder()::resolve);
+        for (var files : new ExerciseFinder(run.session(), true).catalog(origin).sources()) {
+            var incident = files.parseIncident().incident();
             table.row(incident.name(), incident.par().toString(), incident.headline());
             all.addObject()
                     .put("name", incident.name())

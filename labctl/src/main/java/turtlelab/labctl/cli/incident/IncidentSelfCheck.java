@@ -1,28 +1,26 @@
 package turtlelab.labctl.cli.incident;
 
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import turtlelab.classroom.incident.AttemptRecord;
 import turtlelab.classroom.incident.Incident;
+import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Signal;
-import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.teach.incident.IncidentLauncher;
-import turtlelab.labctl.teach.incident.IncidentStore;
+import turtlelab.labctl.teach.lesson.IncidentStore;
 
 /** A test run of one incident in a lab that does not exist yet; it cleans up afterwards. */
-record IncidentSelfCheck(LiveLab lab, ScopedLabctl labctl) {
+record IncidentSelfCheck(LiveLab lab, IncidentLauncher launcher, StringBuilder transcript) {
     private static final List<String> FINISH = List.of("incident", "finish");
 
     /** The first failed expectation, if any. */
-    Optional<String> firstFailure(Incident incident) throws InterruptedException {
+    Optional<String> firstFailure(RawLesson files) throws InterruptedException {
         try {
-            new IncidentLauncher(lab, labctl::echoAndRun, new SecureRandom())
-                    .start(incident, false, ProgressReporter.silent());
-            return solveAndFinish(incident);
+            launcher.start(files.localized(""), false);
+            return solveAndFinish(files.parseIncident().incident());
         } catch (LabException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         } finally {
@@ -31,13 +29,13 @@ record IncidentSelfCheck(LiveLab lab, ScopedLabctl labctl) {
     }
 
     private Optional<String> solveAndFinish(Incident incident) {
-        if (labctl.echoAndRun(FINISH) != ExitCodes.CHECK_FAILED) {
+        if (run(FINISH) != ExitCodes.CHECK_FAILED) {
             return Optional.of("`finish` does not refuse before the repair");
         }
-        if (labctl.echoAndRun(List.of("incident", "solve")) != ExitCodes.OK) {
+        if (run(List.of("incident", "solve")) != ExitCodes.OK) {
             return Optional.of("the solution does not repair it");
         }
-        if (labctl.echoAndRun(FINISH) != ExitCodes.OK) {
+        if (run(FINISH) != ExitCodes.OK) {
             return Optional.of("`finish` refuses after the repair");
         }
         int steps = new IncidentStore(lab.folder()).last().map(AttemptRecord::changes).orElse(0);
@@ -47,13 +45,19 @@ record IncidentSelfCheck(LiveLab lab, ScopedLabctl labctl) {
                 : Optional.empty();
     }
 
+    private int run(List<String> args) {
+        var result = launcher.host().run(args, "");
+        transcript.append("$ labctl %s%n%s".formatted(String.join(" ", args), result.output()));
+        return result.exit();
+    }
+
     /** Kills all nodes, including added ones, and removes the lab. */
     private void cleanUp() throws InterruptedException {
         boolean interrupted = Thread.interrupted();
         new IncidentStore(lab.folder()).discard();
         var existing = lab.folder().recorded().map(lab::withLab);
         existing.ifPresent(it -> it.lab().nodes().forEach(node -> it.signal(node, Signal.KILL)));
-        var _ = labctl.run(List.of("down")); // on failure the temporary lab cleans up
+        var _ = launcher.host().run(List.of("down"), ""); // on failure the temporary lab cleans up
         if (interrupted) {
             Thread.currentThread().interrupt();
         }

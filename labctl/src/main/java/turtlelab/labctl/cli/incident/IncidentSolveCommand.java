@@ -21,8 +21,8 @@ final class IncidentSolveCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var console = new IncidentConsole(options, false);
-        var labctl = ScopedLabctl.of(options, options.folder(), options.session().streams());
-        var unresolved = console.session().solve(labctl::echoAndRun);
+
+        var unresolved = console.session().solve(console::print);
         if (unresolved.isPresent()) {
             throw LabException.unhealthy(
                     unresolved.get()

@@ -1,17 +1,14 @@
 package turtlelab.labctl.cli.incident;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.ByteArrayOutputStream;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import turtlelab.classroom.incident.IncidentCatalog;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.local.LocalDriver;
 import turtlelab.drivers.machine.MachineDriver;
@@ -22,8 +19,11 @@ import turtlelab.labctl.dns.DnsRegistration;
 import turtlelab.labctl.fault.MachineReset;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.render.ProgressReporter;
+import turtlelab.labctl.setting.LabSettings;
 import turtlelab.labctl.teach.incident.IncidentLauncher;
-import turtlelab.labctl.teach.incident.LabReplacementGuard;
+import turtlelab.labctl.teach.lesson.LabReplacementGuard;
+import turtlelab.labctl.teach.lesson.LessonTarget;
 
 /** {@code labctl incident start}. */
 @Command(
@@ -39,15 +39,27 @@ import turtlelab.labctl.teach.incident.LabReplacementGuard;
             "  labctl incident start molasses",
             "  labctl incident start no-space --engine etcd",
             "  labctl incident start amnesia --driver vagrant --replace",
-            "  labctl incident start --random --replace"
+            "  labctl incident start --random --replace",
+            "  labctl incident start ./my-incident"
         })
 final class IncidentStartCommand implements Callable<Integer> {
     private static final String INTERRUPT_HINT = "`labctl incident start --replace` begins again.";
 
     @Mixin private final LabOptions options = new LabOptions();
 
-    @Parameters(arity = "0..1", paramLabel = "NAME", description = "See `labctl incident list`.")
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "NAME",
+            description = "A name of `labctl incident list`, a folder, or a pack.")
     private String name = "";
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "WHICH",
+            description = "Which incident of the pack; else a random one, whose name is hidden.")
+    private @Nullable String member;
 
     @Option(
             names = "--random",
@@ -64,39 +76,60 @@ final class IncidentStartCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (random && !name.isEmpty()) {
+        var console = new IncidentConsole(options, json);
+        var wanted =
+                name.isEmpty()
+                        ? console.finder().catalog(Optional.empty()).sources()
+                        : console.finder().select(name, Optional.ofNullable(member));
+        if (random && wanted.size() == 1) {
             throw OptionValues.invalid("name an incident or pass --random, not both");
         }
-        var wanted = name.isEmpty() ? IncidentCatalog.all() : List.of(IncidentConsole.named(name));
+        var existing =
+                LabOptions.findIn(
+                        IncidentHost.sessionIn(
+                                options, options.folder())); // whatever its engine is
+        var planned = plan(existing);
+        var host = IncidentHost.of(options, planned);
         var chance = new SecureRandom();
-        var transcript = new ByteArrayOutputStream();
-        var labctl = ScopedLabctl.of(options, options.folder(), ScopedLabctl.into(transcript));
-        var existing = LabOptions.findIn(labctl.session()); // whatever its engine is
-        var launcher = new IncidentLauncher(plan(existing), labctl, chance);
+        var launcher =
+                new IncidentLauncher(
+                        host,
+                        new LessonTarget(planned.lab().engine(), hasMachines(planned)),
+                        chance);
         var possible = wanted.stream().filter(it -> launcher.obstacle(it).isEmpty()).toList();
         if (possible.isEmpty()) {
             throw LabException.refused(launcher.obstacle(wanted.getFirst()).orElseThrow());
         }
         try (var progress = options.session().progress(INTERRUPT_HINT)) {
+            if (existing.isPresent() && !replace) {
+                new LabReplacementGuard(existing.get()).requireExpendable();
+            }
+            planned.prepare(progress::note);
             if (existing.isPresent()) {
-                requireConsent(existing.get());
+                clear(existing.get(), host, progress);
             }
-            launcher.prepare(progress);
-            if (existing.filter(IncidentStartCommand::hasMachines).isPresent()) {
-                progress.note("Deleting the data on the machines.");
-                DnsRegistration.of(existing.get())
-                        .ifPresent(it -> it.unpublish(existing.get(), progress));
-                new MachineReset(existing.get(), progress).run();
-            } else if (existing.isPresent()) {
-                progress.note("Removing the existing lab.");
-                if (labctl.run(List.of("down")) != ExitCodes.OK) {
-                    throw LabException.unavailable(transcript.toString(UTF_8).strip());
-                }
-            }
-            launcher.start(possible.get(chance.nextInt(possible.size())), name.isEmpty(), progress);
+            progress.note("Creating the turtles and setting up the incident.");
+            launcher.start(
+                    console.finder().localize(possible.get(chance.nextInt(possible.size()))),
+                    wanted.size() > 1);
         }
-        new IncidentConsole(options, json).status();
+        console.status();
         return ExitCodes.OK;
+    }
+
+    private static void clear(LiveLab lab, IncidentHost host, ProgressReporter progress)
+            throws InterruptedException {
+        if (hasMachines(lab)) {
+            progress.note("Deleting the data on the machines.");
+            DnsRegistration.of(lab).ifPresent(it -> it.unpublish(lab, progress));
+            new MachineReset(lab, progress).run();
+            return;
+        }
+        progress.note("Removing the existing lab.");
+        var down = host.run(List.of("down"), "");
+        if (down.exit() != ExitCodes.OK) {
+            throw LabException.unavailable(down.output().strip());
+        }
     }
 
     /** The existing machines, or else local processes at the addresses of the lab's file. */
@@ -119,23 +152,12 @@ final class IncidentStartCommand implements Callable<Integer> {
                 existing.isPresent()
                         ? options.described()
                         : options.planned(Optional.empty()).lab();
-        return LiveLab.on(described.withDriver(driver).withEngine(engine), options.folder());
+        return LiveLab.on(
+                described.withDriver(driver).withEngine(engine).withSettings(LabSettings.NONE),
+                options.folder());
     }
 
     private static boolean hasMachines(LiveLab lab) {
         return lab.driver() instanceof MachineDriver;
-    }
-
-    private void requireConsent(LiveLab lab) throws InterruptedException {
-        var reasonToKeep =
-                replace ? Optional.<String>empty() : new LabReplacementGuard(lab).reasonToKeep();
-        if (reasonToKeep.isPresent()) {
-            throw LabException.refused(
-                    reasonToKeep.get()
-                            + (hasMachines(lab)
-                                    ? ": pass --replace to delete the data of their cluster; the"
-                                            + " machines stay"
-                                    : ": pass --replace to take the lab down, with all its data"));
-        }
     }
 }

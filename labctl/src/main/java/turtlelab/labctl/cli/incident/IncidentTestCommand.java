@@ -1,8 +1,6 @@
 package turtlelab.labctl.cli.incident;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.ByteArrayOutputStream;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -10,13 +8,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import turtlelab.classroom.incident.Incident;
-import turtlelab.classroom.incident.IncidentCatalog;
+import turtlelab.classroom.lesson.format.RawLesson;
+import turtlelab.labctl.cli.lesson.ExerciseFinder;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.action.TemporaryLab;
-import turtlelab.labctl.teach.incident.scenario.IncidentScenario;
+import turtlelab.labctl.teach.incident.IncidentLauncher;
+import turtlelab.labctl.teach.lesson.LessonTarget;
 
 /** {@code labctl incident test}. */
 @Command(
@@ -26,13 +25,19 @@ import turtlelab.labctl.teach.incident.scenario.IncidentScenario;
                 "Each runs in a temporary lab beside yours: its symptom must appear, `finish` must"
                     + " refuse, the solution must stay within par, and `finish` must accept. Exits"
                     + " with 7 when one fails.",
-        footer = {"%nExamples:", "  labctl incident test", "  labctl incident test amnesia"})
+        footer = {
+            "%nExamples:",
+            "  labctl incident test",
+            "  labctl incident test amnesia ./my-incident"
+        })
 final class IncidentTestCommand implements Callable<Integer> {
     private static final String HEAP = "256m";
 
     @Mixin private final LabOptions options = new LabOptions();
 
-    @Parameters(paramLabel = "NAME", description = "Incidents; all when none is named.")
+    @Parameters(
+            paramLabel = "NAME",
+            description = "Names, folders or packs; all of labctl's when none is named.")
     private List<String> names = List.of();
 
     @Option(names = "--verbose", description = "Print the commands and their output: spoilers.")
@@ -40,10 +45,13 @@ final class IncidentTestCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        var finder = new ExerciseFinder(options.session(), true);
         var incidents =
                 names.isEmpty()
-                        ? IncidentCatalog.all()
-                        : names.stream().map(IncidentConsole::named).toList();
+                        ? finder.catalog(Optional.empty()).sources()
+                        : names.stream()
+                                .flatMap(it -> finder.select(it, Optional.empty()).stream())
+                                .toList();
         int failed = 0;
         try (var progress = options.session().terminal().progress(options.session().streams());
                 var _ = TemporaryLab.closedAtCtrlC(progress)) {
@@ -55,29 +63,30 @@ final class IncidentTestCommand implements Callable<Integer> {
         return failed == 0 ? ExitCodes.OK : ExitCodes.CHECK_FAILED;
     }
 
-    private boolean passes(Incident incident) throws InterruptedException {
-        var transcript = new ByteArrayOutputStream();
+    private boolean passes(RawLesson incident) throws InterruptedException {
+        var transcript = new StringBuilder();
         var time = options.session().context().time();
         long began = time.nanos();
         Optional<String> failure;
         try (var temporary =
                 TemporaryLab.open(options.requestedEngine().orElse(Engine.TURTLED), HEAP, 3)) {
-            var obstacle = IncidentScenario.of(incident.name()).obstacle(temporary.live());
+            var lab = temporary.live();
+            lab.prepare(_ -> {}); // a missing engine is an error, and no reason to skip
+            var launcher =
+                    new IncidentLauncher(
+                            IncidentHost.of(options, lab),
+                            new LessonTarget(lab.lab().engine(), false),
+                            new SecureRandom());
+            var obstacle = launcher.obstacle(incident);
             if (obstacle.isPresent()) {
-                options.session()
-                        .streams()
-                        .out()
-                        .printf("skip   %s %s%n", incident.name(), obstacle.get());
+                options.session().streams().out().println("skip   " + obstacle.get());
                 return true;
             }
-            var labctl =
-                    ScopedLabctl.of(
-                            options, temporary.live().folder(), ScopedLabctl.into(transcript));
-            failure = new IncidentSelfCheck(temporary.live(), labctl).firstFailure(incident);
+            failure = new IncidentSelfCheck(lab, launcher, transcript).firstFailure(incident);
         }
         var out = options.session().streams().out();
         if (verbose || failure.isPresent()) {
-            out.print(transcript.toString(UTF_8));
+            out.print(transcript);
         }
         out.printf(
                 "%s %s (%d s)%s%n",

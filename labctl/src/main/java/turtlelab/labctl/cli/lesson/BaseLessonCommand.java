@@ -2,25 +2,21 @@ package turtlelab.labctl.cli.lesson;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import turtlelab.classroom.lesson.format.InvalidLessonException;
-import turtlelab.classroom.lesson.format.LessonCatalog;
 import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.classroom.lesson.format.RefusedLineException;
 import turtlelab.common.base.Json;
-import turtlelab.common.base.Spelling;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.local.LocalDriver;
 import turtlelab.drivers.vagrant.VagrantDriver;
@@ -29,7 +25,6 @@ import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.provider.CliSession;
-import turtlelab.labctl.teach.lesson.BuiltInLessons;
 import turtlelab.labctl.teach.lesson.LessonController;
 import turtlelab.labctl.teach.lesson.LessonSession;
 import turtlelab.labctl.teach.lesson.LessonTarget;
@@ -126,33 +121,8 @@ abstract class BaseLessonCommand implements Callable<Integer> {
                 .update(currentState(runner), it -> it.met() ? it.checked().told() : it.checked());
     }
 
-    /** The lessons of a folder or a pack, else those of labctl. */
-    final LessonCatalog catalog(Optional<Path> origin) {
-        return origin.map(LessonCatalog::at)
-                .orElseGet(() -> BuiltInLessons.of(session().context().programLocator()));
-    }
-
-    /** The folder or pack that the argument names; empty for a built-in lesson. */
-    final Optional<Path> origin(String arg) {
-        var builtIn = catalog(Optional.empty());
-        if (builtIn.find(arg).isPresent()) {
-            return Optional.empty();
-        }
-        var path = session().folder().resolve(arg).normalize();
-        if (!Files.exists(path)) {
-            throw unknown(arg, builtIn);
-        }
-        return Optional.of(path);
-    }
-
-    static LabException unknown(String arg, LessonCatalog catalog) {
-        return OptionValues.invalid(
-                "there is no lesson, folder or pack '%s': %s"
-                        .formatted(
-                                arg,
-                                Spelling.nearest(arg, catalog.names())
-                                        .map("did you mean '%s'?"::formatted)
-                                        .orElse("see `labctl lesson list`")));
+    final ExerciseFinder finder() {
+        return new ExerciseFinder(session(), false);
     }
 
     /** Begins a lesson in the learner's language, and shows its first step. */
@@ -161,19 +131,10 @@ abstract class BaseLessonCommand implements Callable<Integer> {
             throws InterruptedException {
         var _ = rawLesson.parse(); // reports errors with the author's file names
         var runner = new LessonController(context());
-        runner.start(rawLesson.localized(language()), origin, target, replace);
+        runner.start(finder().localize(rawLesson), origin, target, replace);
         store().dropNotice();
         printer().show(currentState(runner));
         return ExitCodes.OK;
-    }
-
-    private String language() {
-        return Stream.of("LC_ALL", "LC_MESSAGES", "LANG")
-                .map(it -> session().environment().getOrDefault(it, ""))
-                .filter(it -> !it.isEmpty())
-                .findFirst()
-                .orElse("")
-                .replaceFirst("[^a-z].*", "");
     }
 
     /** The learner's progress as JSON. */

@@ -1,24 +1,16 @@
 package turtlelab.labctl.cli.lesson;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import turtlelab.common.base.Clock;
-import turtlelab.common.base.StdStreams;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
-import turtlelab.labctl.render.Terminal;
 import turtlelab.labctl.teach.lesson.LessonHost;
 
 /** An adapter that gives lessons access to this run of labctl. */
@@ -84,23 +76,10 @@ final class CliLessonContext implements LessonHost {
         return runIn(Objects.requireNonNull(folder.path().getParent()), args, input);
     }
 
-    /** Runs a command in this folder, without the learner's endpoints and credentials. */
+    /** Runs a command in this folder. */
     CommandResult runIn(Path where, List<String> args, String input) {
-        var output = new ByteArrayOutputStream();
-        var print = new PrintStream(output, true, UTF_8);
-        var session = options.session();
-        var environment = new HashMap<>(session.environment());
-        // etcdctl rejects a flag beside its variable.
-        boolean keepsTimeouts = args.stream().noneMatch(it -> it.contains("-timeout"));
-        environment
-                .keySet()
-                .removeIf(
-                        it ->
-                                it.startsWith("ETCDCTL_")
-                                        && !(keepsTimeouts && it.endsWith("_TIMEOUT")));
-        var streams = new StdStreams(new ByteArrayInputStream(input.getBytes(UTF_8)), print, print);
-        var quiet = session.with(streams, Terminal.none()).with(environment).in(where);
-        return new CommandResult(options.invoker().call(quiet, args), output.toString(UTF_8));
+        return new CapturingInvoker(options.invoker(), options.session().in(where))
+                .run(args, input);
     }
 
     @Override

@@ -47,7 +47,7 @@ public final class LessonCommand extends BaseLessonCommand {
         } else {
             var finished = store().finished();
             var next =
-                    catalog(Optional.empty()).names().stream()
+                    finder().catalog(Optional.empty()).names().stream()
                             .filter(it -> !finished.contains(it))
                             .findFirst();
             printer()

@@ -41,7 +41,7 @@ final class LessonListCommand extends BaseLessonCommand {
 
     @Override
     int execute() {
-        var catalog = catalog(Optional.ofNullable(pack).map(session().folder()::resolve));
+        var catalog = finder().catalog(Optional.ofNullable(pack).map(session().folder()::resolve));
         var rows = catalog.sources().stream().map(RawLesson::parse).map(this::row).toList();
         if (json) {
             printer().line(Json.write(rows));

@@ -48,7 +48,7 @@ final class LessonNextCommand extends BaseLessonCommand {
 
     private int nextLesson(String name) throws InterruptedException {
         var origin = store().origin();
-        var next = catalog(origin).after(name);
+        var next = finder().catalog(origin).after(name);
         if (next.isPresent()) {
             var target = store().target();
             var obstacle =

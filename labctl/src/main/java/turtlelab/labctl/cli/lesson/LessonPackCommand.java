@@ -13,7 +13,7 @@ import turtlelab.labctl.cli.support.OptionValues;
 /** {@code labctl lesson pack}. */
 @Command(
         name = "pack",
-        header = "Put lessons into one file, which others can start.",
+        header = "Put lessons and incidents into one file, which others can start.",
         description = "A pack is a ZIP with a list of digests. A lesson with a mistake is refused.",
         footer = {"%nExample:", "  labctl lesson pack course.zip 01-my-lesson 02-another"})
 final class LessonPackCommand extends BaseLessonCommand {
@@ -45,7 +45,8 @@ final class LessonPackCommand extends BaseLessonCommand {
                                 .toList());
         Files.write(here.resolve(pack), LessonPack.of(catalog));
         printer().print("%s holds %s.".formatted(pack, String.join(", ", catalog.names())));
-        printer().print("Others begin with `labctl lesson start %s`.".formatted(pack));
+        var kind = catalog.lessons().sources().isEmpty() ? "incident" : "lesson";
+        printer().print("Others begin with `labctl %s start %s`.".formatted(kind, pack));
         return ExitCodes.OK;
     }
 }

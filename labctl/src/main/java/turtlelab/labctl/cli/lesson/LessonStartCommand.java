@@ -1,10 +1,10 @@
 package turtlelab.labctl.cli.lesson;
 
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import turtlelab.labctl.cli.support.OptionValues;
 
 /** {@code labctl lesson start}. */
 @Command(
@@ -45,17 +45,8 @@ final class LessonStartCommand extends BaseLessonCommand {
 
     @Override
     int execute() throws InterruptedException {
-        var origin = origin(source);
-        var catalog = catalog(origin);
-        if (origin.isEmpty() && name != null) {
-            throw OptionValues.invalid(
-                    "'%s' is a lesson, not a pack: name one lesson".formatted(source));
-        }
-        var wanted = origin.isEmpty() ? source : name;
-        var rawLesson =
-                wanted == null
-                        ? catalog.sources().getFirst()
-                        : catalog.find(wanted).orElseThrow(() -> unknown(wanted, catalog));
+        var origin = finder().origin(source);
+        var rawLesson = finder().select(source, Optional.ofNullable(name)).getFirst();
         int exit = begin(rawLesson, origin, chosenTarget(), replace.enabled);
         rawLesson
                 .parse()

@@ -56,7 +56,7 @@ final class LessonTestCommand extends BaseLessonCommand {
         if (chosenTarget().onMachines()) {
             throw OptionValues.invalid("lessons are tested on local processes: leave out --driver");
         }
-        var named = args.isEmpty() ? catalog(Optional.empty()).names() : args;
+        var named = args.isEmpty() ? finder().catalog(Optional.empty()).names() : args;
         int failed = 0;
         var candidates = named.stream().flatMap(this::candidates).filter(this::canRun).toList();
         for (var candidate : candidates) {
@@ -81,8 +81,8 @@ final class LessonTestCommand extends BaseLessonCommand {
     }
 
     private Stream<Candidate> candidates(String source) {
-        var origin = origin(source);
-        var catalog = catalog(origin);
+        var origin = finder().origin(source);
+        var catalog = finder().catalog(origin);
         return origin.isEmpty()
                 ? catalog.find(source).stream()
                         .map(it -> new Candidate(it.parse(), List.of(it.name())))

@@ -10,7 +10,7 @@ import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.dns.DnsRegistration;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.provider.LabProvider;
-import turtlelab.labctl.teach.incident.IncidentStore;
+import turtlelab.labctl.teach.lesson.IncidentStore;
 
 /** {@code labctl down}. */
 @Command(

@@ -18,7 +18,7 @@ import turtlelab.labctl.lab.kube.KubeControlPlane;
 import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.slowmotion.SlowMotionMessages;
-import turtlelab.labctl.teach.incident.IncidentStore;
+import turtlelab.labctl.teach.lesson.IncidentStore;
 
 /** {@code labctl status}. */
 @Command(

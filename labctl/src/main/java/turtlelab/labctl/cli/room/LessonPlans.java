@@ -2,6 +2,7 @@ package turtlelab.labctl.cli.room;
 
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.format.InvalidLessonException;
@@ -27,6 +28,10 @@ final class LessonPlans {
                     LabException.Kind.CONFIGURATION, String.valueOf(e.getMessage()), e);
         }
         return plans;
+    }
+
+    static List<String> incidents(CliSession session) {
+        return BuiltInLessons.incidents(session.context().programLocator()).names();
     }
 
     private static LessonOutline outline(Lesson lesson) {

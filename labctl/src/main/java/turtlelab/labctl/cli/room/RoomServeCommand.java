@@ -53,7 +53,13 @@ final class RoomServeCommand extends BaseRoomCommand {
         room().show().ifPresent(RoomServeCommand::refuseSecond);
         var store = forget ? RosterStore.none() : room().store();
         var plans = LessonPlans.plans(options.session());
-        var roster = new RoomRoster(store, plans, InstantSource.system(), new SecureRandom());
+        var roster =
+                new RoomRoster(
+                        store,
+                        plans,
+                        LessonPlans.incidents(options.session()),
+                        InstantSource.system(),
+                        new SecureRandom());
         try (var _ =
                         CtrlCHandler.interruptsThisThread(
                                 () -> printErr("Closing the room. All labs keep running."));

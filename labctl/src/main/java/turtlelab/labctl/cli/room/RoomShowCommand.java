@@ -71,6 +71,7 @@ final class RoomShowCommand extends BaseRoomCommand {
                 new RoomRoster(
                         room().store(),
                         LessonPlans.plans(options.session()),
+                        LessonPlans.incidents(options.session()),
                         InstantSource.system(),
                         new SecureRandom());
         var rows = roster.rows();

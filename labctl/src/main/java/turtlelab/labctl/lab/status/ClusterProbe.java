@@ -30,9 +30,16 @@ public record ClusterProbe(LiveLab lab) {
         return probe(lab.lab().nodes());
     }
 
-    /** Probes these nodes. */
+    /** Probes these nodes, and asks the others enough to tell whether all form one cluster. */
     public LabStatus probe(List<NodeSpec> nodes) throws InterruptedException {
-        return markRemoved(compare(InParallel.map(nodes, this::probe)));
+        var all = new ArrayList<>(nodes);
+        lab.lab().nodes().stream().filter(it -> !nodes.contains(it)).forEach(all::add);
+        var compared =
+                compare(
+                        InParallel.map(
+                                all, it -> nodes.contains(it) ? probe(it) : tryAskStatus(it)));
+        return markRemoved(
+                new LabStatus(compared.reports().subList(0, nodes.size()), compared.split()));
     }
 
     /** Probes one node, without regard to the others. */

@@ -6,14 +6,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import turtlelab.common.client.MetricSample;
+import turtlelab.labctl.teach.RpcCounters;
 
-/**
- * A detector of the mutating requests that one node serves, from any client. It reads the RPC
- * counters, which etcd and turtled share. Not thread-safe.
- */
+/** A detector of the mutating requests that one node serves, from any client. Not thread-safe. */
 final class ChangeDetector {
-    static final String METRIC = "grpc_server_handled_total";
 
     private static final int MAX_PER_METHOD = 100;
     private static final String ALARM = "Alarm";
@@ -37,14 +33,14 @@ final class ChangeDetector {
 
     private final String node;
     private final Predicate<String> hasDisarmed;
-    private Map<String, Long> before = Map.of();
+    private final RpcCounters counters = new RpcCounters();
     private long lastScrape;
 
     /**
      * Creates a detector.
      *
-     * @param hasDisarmed whether a node has newly disarmed an alarm; its counter also counts
-     *     listings
+     * @param hasDisarmed whether a node has newly disarmed an alarm: the counter of Alarm also
+     *     rises for `alarm list`
      */
     ChangeDetector(String node, Predicate<String> hasDisarmed) {
         this.node = node;
@@ -55,27 +51,24 @@ final class ChangeDetector {
      * The changes since the previous scrape, given this one's start and end; none for the first.
      */
     List<ServedChange> since(String metrics, long began, long ended) {
-        var now = new HashMap<String, Long>();
-        for (var sample : MetricSample.parse(metrics, METRIC)) {
-            if (sample.label("grpc_code").equals("OK")) {
-                now.merge(sample.label("grpc_method"), (long) sample.value(), Long::sum);
-            }
-        }
-        if (now.isEmpty()) {
+        if (!metrics.contains(RpcCounters.METRIC)) {
             return List.of();
         }
+        var counts = new HashMap<String, Long>();
+        counters.countNew(metrics)
+                .forEach(
+                        (rpc, count) -> {
+                            if (rpc.isOk()) {
+                                counts.put(rpc.method(), count);
+                            }
+                        });
         long from = lastScrape;
-        var verbs = before.isEmpty() ? List.<String>of() : verbs(now);
-        before = now;
         lastScrape = began;
+        var verbs = verbs(counts);
         return verbs.stream().map(it -> new ServedChange(from, ended, node, it)).toList();
     }
 
-    private List<String> verbs(Map<String, Long> now) {
-        var added = new HashMap<>(now);
-        before.forEach((method, count) -> added.merge(method, -count, Long::sum));
-        boolean restarted = added.values().stream().anyMatch(it -> it < 0);
-        var counts = restarted ? now : added;
+    private List<String> verbs(Map<String, Long> counts) {
         var verbs = new ArrayList<String>();
         for (var verb : VERBS) {
             int count = Math.clamp(counts.getOrDefault(verb.getKey(), 0L), 0, MAX_PER_METHOD);

@@ -12,6 +12,7 @@ import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.teach.RpcCounters;
 
 /** A recorder that polls every node's {@link ChangeDetector} into the {@link ChangeLog}. */
 final class ChangeRecorder {
@@ -54,7 +55,7 @@ final class ChangeRecorder {
     }
 
     private void scrape(NodeSpec node, long began) {
-        var metrics = lab.client(node).metrics(ChangeDetector.METRIC).toOptional().orElse("");
+        var metrics = lab.client(node).metrics(RpcCounters.METRIC).toOptional().orElse("");
         detectors
                 .computeIfAbsent(node.name(), it -> new ChangeDetector(it, this::hasDisarmed))
                 .since(metrics, began, FaultStore.now())

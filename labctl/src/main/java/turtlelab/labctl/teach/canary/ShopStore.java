@@ -1,11 +1,9 @@
 package turtlelab.labctl.teach.canary;
 
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import turtlelab.common.client.GatewayException;
 import turtlelab.common.client.RangeQuery;
 import turtlelab.common.client.RemoteKeySpace;
 import turtlelab.common.client.RemoteTxn;
@@ -66,17 +64,5 @@ public record ShopStore(NodeClient node) {
     public Optional<Long> count(String prefix) {
         return read(RangeQuery.ofPrefix(prefix).countOnly().serializable())
                 .map(RemoteKeySpace.Items::count);
-    }
-
-    /** Whether the node reports this revision as compacted. */
-    public boolean hasCompacted(long revision) {
-        try {
-            var _ = node.gateway().keys().read(RangeQuery.of(PRICE).at(revision));
-            return false;
-        } catch (GatewayException e) {
-            return e.isCompacted();
-        } catch (IOException _) {
-            return false;
-        }
     }
 }

@@ -5,8 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
-import java.util.stream.IntStream;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import turtlelab.classroom.incident.AttemptRecord;
 import turtlelab.classroom.incident.IncidentAttempt;
@@ -21,9 +20,10 @@ import turtlelab.labctl.teach.canary.ChangeLog;
 import turtlelab.labctl.teach.canary.OrderLog;
 import turtlelab.labctl.teach.canary.PriceCache;
 import turtlelab.labctl.teach.canary.ShopOrder;
-import turtlelab.labctl.teach.incident.scenario.IncidentContext;
-import turtlelab.labctl.teach.incident.scenario.IncidentScenario;
-import turtlelab.labctl.teach.incident.scenario.LabctlInvoker;
+import turtlelab.labctl.teach.canary.ShopStore;
+import turtlelab.labctl.teach.lesson.IncidentExercise;
+import turtlelab.labctl.teach.lesson.IncidentStore;
+import turtlelab.labctl.teach.lesson.LessonHost;
 
 /** A session of an open incident, with the operations available to the learner. */
 public final class IncidentSession {
@@ -39,38 +39,36 @@ public final class IncidentSession {
     private static final Duration LAST_CHANGE_TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_STEPS = 1_000;
 
-    /** Attempts per solution command, which may run into an election. */
-    private static final int MAX_ATTEMPTS = 2;
-
     private static final String GONE =
             "Service is not back: the incident's lab is gone, and the acknowledged writes with it.";
 
     private final IncidentStore store;
-    private final Supplier<Optional<LiveLab>> lab;
+    private final LessonHost host;
     private IncidentAttempt attempt;
 
-    private IncidentSession(
-            IncidentStore store, Supplier<Optional<LiveLab>> lab, IncidentAttempt attempt) {
+    private IncidentSession(IncidentStore store, LessonHost host, IncidentAttempt attempt) {
         this.store = store;
-        this.lab = lab;
+        this.host = host;
         this.attempt = attempt;
     }
 
-    /**
-     * The session of the open incident, if any.
-     *
-     * @param lab supplies the lab that currently exists
-     */
-    public static Optional<IncidentSession> of(
-            IncidentStore store, Supplier<Optional<LiveLab>> lab) {
-        return store.open().map(it -> new IncidentSession(store, lab, it));
+    /** The session of the open incident, if any. */
+    public static Optional<IncidentSession> of(LessonHost host) {
+        var store = new IncidentStore(host.folder());
+        return store.open().map(it -> new IncidentSession(store, host, it));
     }
 
     /** The current report. */
     public AttemptRecord report() {
+        return report(store, attempt);
+    }
+
+    /** The current report of an open attempt. Contacts no node. */
+    static AttemptRecord report(IncidentStore store, IncidentAttempt attempt) {
         long millis = Math.max(0, FaultStore.now() - attempt.began());
         var acknowledged =
-                orderLog().orders().stream().map(it -> it.at() - attempt.began()).toList();
+                new OrderLog(store.path())
+                        .orders().stream().map(it -> it.at() - attempt.began()).toList();
         var commands = store.commands().entries();
         var typed =
                 commands.stream()
@@ -100,7 +98,7 @@ public final class IncidentSession {
     /** The report once the canary has seen the learner's last change. */
     private AttemptRecord finalReport() throws InterruptedException {
         long now = FaultStore.now();
-        var live = lab.get();
+        var live = host.existingLab();
         if (live.isPresent() && new CanaryProcess(store.folder()).isRunning()) {
             var _ =
                     Deadline.in(LAST_CHANGE_TIMEOUT, live.get().time())
@@ -152,7 +150,10 @@ public final class IncidentSession {
             return Optional.empty();
         }
         var sentence = found.message(orderLog().file());
-        long excusedUntil = IncidentScenario.of(attempt.name()).losesOrders() ? attempt.began() : 0;
+        long excusedUntil =
+                !found.lost().isEmpty() && exercise().definition().losesOrders()
+                        ? attempt.began()
+                        : 0;
         boolean isOwnLoss = found.lost().stream().anyMatch(it -> it.at() > excusedUntil);
         save(
                 attempt.with(
@@ -177,55 +178,51 @@ public final class IncidentSession {
     }
 
     /** Runs the solution, which forfeits the points; returns what is still wrong afterwards. */
-    public Optional<String> solve(LabctlInvoker labctl) throws InterruptedException {
-        var context = context();
-        if (context.isPresent()) {
-            save(attempt.with(IncidentAttempt.Kind.SOLUTION, "", FaultStore.now()));
-            ensureCanary();
-            for (var line : IncidentScenario.of(attempt.name()).solution(context.get())) {
-                var args = List.of(line.split(" ", -1));
-                if (IntStream.range(0, MAX_ATTEMPTS).noneMatch(_ -> labctl.run(args) == 0)) {
-                    return Optional.of("`labctl %s` has failed.".formatted(line));
-                }
-            }
+    public Optional<String> solve(Consumer<String> output) throws InterruptedException {
+        if (ownLab().isEmpty()) {
+            return Optional.of(GONE);
         }
-        var found = checkRepair(context.isPresent() ? RECOVERY_TIMEOUT : Duration.ZERO);
+        save(attempt.with(IncidentAttempt.Kind.SOLUTION, "", FaultStore.now()));
+        ensureCanary();
+        var failures = exercise().solve(output);
+        var found =
+                checkRepair(failures.isEmpty() ? RECOVERY_TIMEOUT : RECOVERY_TIMEOUT.dividedBy(6));
         return found.isPassed() ? Optional.empty() : Optional.of(found.message(orderLog().file()));
     }
 
     /** Repeats the check until it finds no problem or times out, since a repair takes a moment. */
     private RepairCheck checkRepair(Duration timeout) throws InterruptedException {
-        var context = context();
-        if (context.isEmpty()) {
+        var lab = ownLab();
+        if (lab.isEmpty()) {
             return RepairCheck.failed(GONE);
         }
         ensureCanary();
-        var time = context.get().lab().time();
-        var deadline = Deadline.in(timeout, time);
-        var scenario = IncidentScenario.of(attempt.name());
-        var found = RepairCheck.of(scenario, context.get());
+        var deadline = Deadline.in(timeout, host.time());
+        var exercise = exercise();
+        var found = RepairCheck.of(lab.get(), exercise, orderLog());
         while (found.problem().isPresent() && !deadline.isOver()) {
-            time.pause(POLL_INTERVAL);
-            found = RepairCheck.of(scenario, context.get());
+            host.time().pause(POLL_INTERVAL);
+            found = RepairCheck.of(lab.get(), exercise, orderLog());
         }
         return found;
     }
 
     private void ensureCanary() throws InterruptedException {
-        var context = context();
-        if (context.isPresent()) {
+        if (ownLab().isPresent()) {
             var lifetime =
                     remaining().compareTo(MIN_CANARY_LIFETIME) > 0
                             ? remaining()
                             : MIN_CANARY_LIFETIME;
             new CanaryProcess(store.folder())
-                    .ensureRunning(store.path(), context.get().other().name(), lifetime);
+                    .ensureRunning(store.path(), exercise().definition().canaryNode(), lifetime);
         }
     }
 
     /** True also for a lab restored from a snapshot of the incident's lab. */
-    private static boolean hasShop(IncidentContext context) {
-        return context.store(context.other()).count(ShopOrder.PREFIX).orElse(0L) > 0;
+    private static boolean hasShop(LiveLab lab) {
+        return lab.lab().nodes().stream()
+                .anyMatch(
+                        it -> new ShopStore(lab.client(it)).count(ShopOrder.PREFIX).orElse(0L) > 0);
     }
 
     private Duration remaining() {
@@ -233,10 +230,12 @@ public final class IncidentSession {
     }
 
     /** Nothing is written to another lab, or repaired there: it may be the user's own. */
-    private Optional<IncidentContext> context() {
-        return lab.get()
-                .flatMap(it -> IncidentContext.of(it, store.path(), attempt.cast()))
-                .filter(it -> store.isOpenInThisLab() || hasShop(it));
+    private Optional<LiveLab> ownLab() {
+        return host.existingLab().filter(it -> store.isOpenInThisLab() || hasShop(it));
+    }
+
+    private IncidentExercise exercise() {
+        return IncidentExercise.resume(host, attempt);
     }
 
     private OrderLog orderLog() {

@@ -13,6 +13,7 @@ import turtlelab.classroom.incident.IncidentScore;
 import turtlelab.common.base.Clock;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.teach.lesson.IncidentStore;
 
 /** An event source that publishes a lab's incident every second. It contacts no node. */
 public final class IncidentSource implements LabEventSource {
@@ -38,8 +39,8 @@ public final class IncidentSource implements LabEventSource {
     /** The open incident, or else the last one of this lab. */
     public Optional<LabEvent.Incident> current() {
         try {
-            return IncidentSession.of(store, Optional::empty)
-                    .map(IncidentSession::report)
+            return store.open()
+                    .map(it -> IncidentSession.report(store, it))
                     .or(store::last)
                     .map(IncidentSource::describe);
         } catch (LabException | UncheckedIOException _) {

@@ -5,13 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.teach.canary.OrderLog;
 import turtlelab.labctl.teach.canary.ShopOrder;
-import turtlelab.labctl.teach.incident.scenario.IncidentContext;
-import turtlelab.labctl.teach.incident.scenario.IncidentScenario;
+import turtlelab.labctl.teach.canary.ShopStore;
+import turtlelab.labctl.teach.lesson.IncidentExercise;
 
 /**
  * The result of checking whether an incident is repaired.
@@ -27,25 +28,25 @@ public record RepairCheck(Optional<String> problem, List<ShopOrder> lost) {
         return new RepairCheck(Optional.of(problem), List.of());
     }
 
-    static RepairCheck of(IncidentScenario scenario, IncidentContext context)
+    static RepairCheck of(LiveLab lab, IncidentExercise exercise, OrderLog orderLog)
             throws InterruptedException {
-        var status = new ClusterProbe(context.lab()).settle();
+        var status = new ClusterProbe(lab).settle();
         var healthy =
                 status.reports().stream()
                         .filter(NodeReport::isHealthy)
                         .map(NodeReport::node)
                         .toList();
-        if (healthy.stream().noneMatch(it -> context.store(it).put("shop/open", "yes"))) {
+        if (healthy.stream()
+                .noneMatch(it -> new ShopStore(lab.client(it)).put("shop/open", "yes"))) {
             return failed("Service is not back: no turtle acknowledges a write.");
         }
-        var problem =
-                scenario.unrepaired(context).or(() -> redundancyProblem(context, status, healthy));
-        return problem.isPresent() ? failed(problem.get()) : ofOrders(context, healthy);
+        var problem = exercise.findProblem().or(() -> redundancyProblem(lab, status, healthy));
+        return problem.isPresent() ? failed(problem.get()) : ofOrders(lab, orderLog, healthy);
     }
 
     private static Optional<String> redundancyProblem(
-            IncidentContext context, LabStatus status, List<NodeSpec> healthy) {
-        var client = context.lab().client(healthy.getFirst());
+            LiveLab lab, LabStatus status, List<NodeSpec> healthy) {
+        var client = lab.client(healthy.getFirst());
         var members = client.members().toOptional().orElse(List.of());
         if (!status.isHealthy() || healthy.size() < members.size()) {
             return Optional.of("Writes are acknowledged, but not every member is healthy.");
@@ -56,11 +57,11 @@ public record RepairCheck(Optional<String> problem, List<ShopOrder> lost) {
                 : Optional.empty();
     }
 
-    private static RepairCheck ofOrders(IncidentContext context, List<NodeSpec> healthy) {
-        var acknowledged = new OrderLog(context.shopDir()).orders();
+    private static RepairCheck ofOrders(LiveLab lab, OrderLog orderLog, List<NodeSpec> healthy) {
+        var acknowledged = orderLog.orders();
         var lost = new TreeMap<Integer, ShopOrder>();
         for (var node : healthy) {
-            var missing = context.store(node).missing(acknowledged);
+            var missing = new ShopStore(lab.client(node)).missing(acknowledged);
             if (missing.isEmpty()) {
                 return failed("Service is not back: %s serves no read.".formatted(node.name()));
             }

@@ -12,10 +12,9 @@ import turtlelab.common.text.AtomicFile;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.local.DetachedProcess;
-import turtlelab.labctl.lab.LabFolder;
 
 /** The client commands that a lesson runs in the background, such as watches and locks. */
-record BackgroundClients(LabFolder folder) {
+record BackgroundClients(ProgressStore store) {
     private static final int MAX_CLIENTS = 12;
     private static final int MAX_OUTPUT = 16 * 1024;
 
@@ -65,6 +64,6 @@ record BackgroundClients(LabFolder folder) {
     }
 
     private Path home(int number) {
-        return new ProgressStore(folder).services().resolve("client-" + number);
+        return store.services().resolve("client-" + number);
     }
 }

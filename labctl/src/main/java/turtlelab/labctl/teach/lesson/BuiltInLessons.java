@@ -15,9 +15,7 @@ import turtlelab.classroom.lesson.format.LessonCatalog;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.ProgramLocator;
 
-/**
- * The lessons that come with labctl: a checkout's folder {@code lessons}, else those of the jar.
- */
+/** The lessons and incidents that come with labctl: a checkout's folders, else those of the jar. */
 public final class BuiltInLessons {
     /** A known file to look up, since jars need not list directories. */
     private static final String ANCHOR = "README.md";
@@ -25,20 +23,28 @@ public final class BuiltInLessons {
     private BuiltInLessons() {}
 
     /** The lessons of this labctl. */
-    public static LessonCatalog of(ProgramLocator programLocator) {
-        return programLocator
-                .project()
-                .map(it -> it.resolve("labctl/lessons"))
+    public static LessonCatalog of(ProgramLocator programs) {
+        return load(programs, "lessons");
+    }
+
+    /** The incidents of this labctl, the shortest first. */
+    public static LessonCatalog incidents(ProgramLocator programs) {
+        return load(programs, "incidents");
+    }
+
+    private static LessonCatalog load(ProgramLocator programs, String folder) {
+        return programs.project()
+                .map(it -> it.resolve("labctl").resolve(folder))
                 .filter(it -> Files.exists(it.resolve(ANCHOR)))
                 .map(LessonCatalog::at)
-                .orElseGet(BuiltInLessons::fromClassPath);
+                .orElseGet(() -> fromClassPath(folder));
     }
 
     /** Those that the build has put beside this class. */
-    static LessonCatalog fromClassPath() {
-        var anchor = BuiltInLessons.class.getResource("lessons/" + ANCHOR);
+    static LessonCatalog fromClassPath(String folder) {
+        var anchor = BuiltInLessons.class.getResource(folder + "/" + ANCHOR);
         if (anchor == null) {
-            throw LabException.invalid("this labctl has no lessons: rebuild it");
+            throw LabException.invalid("this labctl has no %s: rebuild it".formatted(folder));
         }
         return around(anchor);
     }

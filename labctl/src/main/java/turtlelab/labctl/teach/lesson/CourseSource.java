@@ -6,9 +6,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.LabEventSource;
-import turtlelab.classroom.incident.IncidentCatalog;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.format.InvalidLessonException;
+import turtlelab.classroom.lesson.format.LessonCatalog;
 import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.common.base.Clock;
 import turtlelab.labctl.lab.LabFolder;
@@ -20,15 +20,8 @@ public record CourseSource(LabFolder folder, ProgramLocator programs) implements
 
     @Override
     public void follow(Consumer<LabEvent> listener) throws InterruptedException {
-        var lessons =
-                BuiltInLessons.of(programs).sources().stream()
-                        .flatMap(CourseSource::parse)
-                        .map(
-                                it ->
-                                        new LabEvent.CourseItem(
-                                                it.name(), it.title(), it.track(), it.minutes()))
-                        .toList();
-        var incidents = incidents();
+        var lessons = list(BuiltInLessons.of(programs));
+        var incidents = list(BuiltInLessons.incidents(programs));
         var store = new ProgressStore(folder);
         while (true) {
             listener.accept(new LabEvent.Course(lessons, incidents, store.finished()));
@@ -38,18 +31,22 @@ public record CourseSource(LabFolder folder, ProgramLocator programs) implements
 
     private static Stream<Lesson> parse(RawLesson raw) {
         try {
-            return Stream.of(raw.parse());
+            return Stream.of(raw.isIncident() ? raw.parseIncident().lesson() : raw.parse());
         } catch (InvalidLessonException _) {
             return Stream.empty(); // edited in a checkout; `labctl lesson list` names the mistake
         }
     }
 
-    private static List<LabEvent.CourseItem> incidents() {
-        return IncidentCatalog.all().stream()
+    private static List<LabEvent.CourseItem> list(LessonCatalog catalog) {
+        return catalog.sources().stream()
+                .flatMap(CourseSource::parse)
                 .map(
                         it ->
                                 new LabEvent.CourseItem(
-                                        it.name(), it.headline(), "Incidents", it.par().minutes()))
+                                        it.name(),
+                                        it.title(),
+                                        it.isIncident() ? "Incidents" : it.track(),
+                                        it.minutes()))
                 .toList();
     }
 }

@@ -1,5 +1,6 @@
 package turtlelab.labctl.teach.lesson;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -24,6 +25,8 @@ import turtlelab.labctl.lab.status.NodeReport;
 
 /** A collector of the {@link LabFact}s that every observation has. */
 final class FactCollector {
+
+    private static final Duration MAX_SKEW = Duration.ofSeconds(30);
 
     private final LiveLab lab;
     private final Lesson lesson;
@@ -104,6 +107,9 @@ final class FactCollector {
             var others = names.stream().filter(it -> !it.equals(name)).toList();
             boolean in = others.stream().allMatch(it -> cut.contains(new RelayLink(it, name)));
             boolean out = others.stream().allMatch(it -> cut.contains(new RelayLink(name, it)));
+            if (Math.abs(faults.nodeFaults(name).offsetMillis()) > MAX_SKEW.toMillis()) {
+                facts.put(LabFact.SKEWED_CLOCK.key(name), "yes");
+            }
             if (!others.isEmpty() && (in || out)) {
                 facts.put(LabFact.CUT.key(name), in && out ? "both" : in ? "in" : "out");
             }

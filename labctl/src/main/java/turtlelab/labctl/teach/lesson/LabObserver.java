@@ -1,5 +1,6 @@
 package turtlelab.labctl.teach.lesson;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import turtlelab.classroom.lesson.Lesson;
@@ -21,7 +22,7 @@ import turtlelab.labctl.lab.status.NodeReport;
  * An observer that probes all nodes of a lab concurrently, collecting only what a lesson's
  * conditions need.
  */
-record LabObserver(LiveLab lab, Lesson lesson) {
+record LabObserver(LiveLab lab, Lesson lesson, Path scratch) {
 
     /** What is known without probing: node names and URLs. */
     static ObservedLab outline(LiveLab lab) {
@@ -51,7 +52,7 @@ record LabObserver(LiveLab lab, Lesson lesson) {
         InParallel.forEach(status.reports(), collector::addNode);
         collector.addSplit(status);
         var leader = status.leader().map(NodeReport::node);
-        var reader = new LiveLabReader(lab, status);
+        var reader = new LiveLabReader(lab, status, scratch);
         var source = reader.source();
         var keys = collector.addStore(reader);
         var faults = new FaultStore(lab.faultDaemon()).effective();

@@ -14,6 +14,7 @@ import turtlelab.classroom.lesson.check.LessonObservation;
 import turtlelab.classroom.lesson.check.LessonPlaceholders;
 import turtlelab.classroom.lesson.check.ObservedLab;
 import turtlelab.classroom.lesson.check.RecordedCommand;
+import turtlelab.classroom.lesson.check.StepCondition;
 import turtlelab.classroom.lesson.check.StepHistory;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.lab.LabFolder;
@@ -38,8 +39,16 @@ public final class LessonChecker {
 
     public LessonChecker(
             LabFolder folder, Supplier<Optional<LiveLab>> lab, ProgramLocator programLocator) {
+        this(folder, new ProgressStore(folder), lab, programLocator);
+    }
+
+    LessonChecker(
+            LabFolder folder,
+            ProgressStore store,
+            Supplier<Optional<LiveLab>> lab,
+            ProgramLocator programLocator) {
         this.folder = folder;
-        this.store = new ProgressStore(folder);
+        this.store = store;
         this.lab = lab;
         this.locator = programLocator;
     }
@@ -81,13 +90,18 @@ public final class LessonChecker {
         boolean isGone =
                 lessonSetup.size() > 0
                         && !folder.saved(OWNER_KEY).equals(Optional.of(lesson.name()));
-        var engine = store.target().engineOf(lessonSetup).id();
-        var conditions =
-                lesson.step(progress.step()).check().stream()
-                        .filter(it -> it.engine().orElse(engine).equals(engine))
-                        .toList();
-        var unmet = isGone ? List.of(GONE) : timeline.unmet(conditions);
+        var unmet = isGone ? List.of(GONE) : timeline.unmet(conditions(lesson, progress.step()));
         return new LessonSession(lesson, progress, timeline.placeholders(), false, unmet);
+    }
+
+    /** The conditions of a step that apply to the lab's engine. */
+    List<StepCondition> conditions(Lesson lesson, int step) {
+        var engine = store.target().engineOf(lesson.startOf(step)).id();
+        return lesson.step(step).check().stream().filter(it -> it.appliesTo(engine)).toList();
+    }
+
+    ProgressStore store() {
+        return store;
     }
 
     boolean canCreate(LessonSetup lessonSetup) {

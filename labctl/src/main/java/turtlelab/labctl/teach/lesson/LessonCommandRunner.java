@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import turtlelab.classroom.lesson.IncidentDefinition;
 import turtlelab.classroom.lesson.format.LessonCommandPolicy;
 import turtlelab.classroom.lesson.format.LessonScope;
 import turtlelab.classroom.lesson.format.RefusedLineException;
@@ -21,7 +22,7 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.kube.KubeControlPlane;
 
 /** A runner of a lesson's expanded commands, which confines them to the lesson's lab. */
-record LessonCommandRunner(LessonHost host, LessonPrograms programs) {
+record LessonCommandRunner(LessonHost host, LessonPrograms programs, ProgressStore store) {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int MAX_NODES = 9;
 
@@ -65,7 +66,7 @@ record LessonCommandRunner(LessonHost host, LessonPrograms programs) {
                                     return ShellCommand.of(withVariables(Map.of(), labctl.args()))
                                             .with(labctl.environment());
                                 });
-        return new BackgroundClients(host.folder())
+        return new BackgroundClients(store)
                 .start(reading(input, command.args()).with(command.environment()));
     }
 
@@ -133,12 +134,22 @@ record LessonCommandRunner(LessonHost host, LessonPrograms programs) {
     private List<String> ofLabctl(List<String> args) {
         var all = new ArrayList<>(args);
         all.set(0, args.getFirst().replace("etcdctl", "ctl"));
+        if (isHiddenSetup() && String.join(" ", args).startsWith("fault add ")) {
+            all.add(2, "--hidden");
+        }
         if (args.getFirst().equals("check")
                 && !has(args, "--history")
                 && !has(args, scratch().toString())) {
             all.add("--history=" + scratch().resolve("check-" + FaultStore.now() + ".jsonl"));
         }
         return all;
+    }
+
+    private boolean isHiddenSetup() {
+        return programs.lesson().isIncident()
+                && store.progress()
+                        .filter(it -> it.step() == IncidentDefinition.SYMPTOMS)
+                        .isPresent();
     }
 
     private List<String> external(Path program, List<String> args) {
@@ -178,6 +189,6 @@ record LessonCommandRunner(LessonHost host, LessonPrograms programs) {
     }
 
     private Path scratch() {
-        return new ProgressStore(host.folder()).scratch();
+        return store.scratch();
     }
 }

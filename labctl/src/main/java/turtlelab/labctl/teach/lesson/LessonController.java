@@ -44,7 +44,7 @@ public final class LessonController {
             RawLesson rawLesson, Optional<Path> origin, LessonTarget target, boolean replace)
             throws InterruptedException {
         var lesson = rawLesson.parse();
-        new LessonStartGuard(host).check(lesson, target, replace);
+        checkStart(lesson, target, replace);
         var first =
                 LessonProgress.begin(
                         lesson.name(), lesson.minutes(), lesson.steps().size(), FaultStore.now());
@@ -64,7 +64,7 @@ public final class LessonController {
         var lesson = session.lesson();
         boolean createsLab = lesson.step(session.progress().step() + 1).start().isPresent();
         if (createsLab) {
-            new LessonStartGuard(host).check(lesson, store.target(), replace);
+            checkStart(lesson, store.target(), replace);
         }
         var next = store.change(session.progress(), LessonProgress::next);
         if (createsLab) {
@@ -144,6 +144,32 @@ public final class LessonController {
         new LessonServices(host.folder()).stop();
         new CommandLog(host.folder(), CommandCapture.READER).disable();
         store.clear();
+    }
+
+    /** Throws if the lesson cannot run, or data might be lost without consent. Changes nothing. */
+    private void checkStart(Lesson lesson, LessonTarget target, boolean replace)
+            throws InterruptedException {
+        var machines = host.machines();
+        var obstacle = new LessonPrograms(host.programs(), lesson, target).obstacle(machines);
+        if (obstacle.isPresent()) {
+            throw LabException.invalid(
+                    "the lesson %s cannot start, since %s"
+                            .formatted(lesson.name(), obstacle.get()));
+        }
+        if (replace) {
+            return;
+        }
+        if (machines.isPresent() && !target.onMachines()) {
+            throw LabException.refused(
+                    "this lab runs on VMs, and a local lesson would destroy its machines: pass"
+                            + " --driver vagrant to use them, --seat 1 to leave them alone, or"
+                            + " --replace to destroy them");
+        }
+        var existing = host.existingLab();
+        // A lesson goes on with its own machines, and ends its own incident.
+        if (existing.isPresent() && host.folder().saved(LessonChecker.OWNER_KEY).isEmpty()) {
+            new LabReplacementGuard(existing.get()).requireExpendable();
+        }
     }
 
     private void createLab(Lesson lesson, LessonProgress progress) throws InterruptedException {

@@ -13,7 +13,6 @@ import turtlelab.classroom.lesson.check.CheckKeyword;
 import turtlelab.classroom.lesson.check.LessonPlaceholders;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.InParallel;
-import turtlelab.common.client.NodeStatus;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.machine.MachineDriver;
@@ -23,8 +22,8 @@ import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.RelayMode;
-import turtlelab.labctl.lab.action.StartAction;
 import turtlelab.labctl.lab.preflight.LabPreflight;
+import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.setting.LabSettings;
 
@@ -35,8 +34,9 @@ import turtlelab.labctl.setting.LabSettings;
 record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress progress) {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    private static final int FILL_BYTES = 200_000;
-    private static final int MAX_FILL_WRITES = 500;
+    /** Slow machines need their own timeouts in an incident too. */
+    private static final List<String> MACHINE_SETTINGS =
+            List.of("election-timeout", "heartbeat-interval");
 
     /** Creates the start state; no node may have data. */
     void build(LessonSetup lessonSetup) throws InterruptedException {
@@ -46,14 +46,13 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
             var lab = host.live(lab(lessonSetup));
             provision(lab, lessonSetup);
             if (lessonSetup.nodes() > 0) {
-                new StartAction(lab, ProgressReporter.silent(), TIMEOUT)
-                        .run(lab.lab().nodes().subList(0, lessonSetup.nodes()));
+                new LabProvider(lab, ProgressReporter.silent(), TIMEOUT)
+                        .start(lab.lab().nodes().subList(0, lessonSetup.nodes()));
             }
             putKeys(lab, lessonSetup.keys());
             if (lessonSetup.leader().isPresent()) {
                 transferLeadership(lessonSetup.leader().get());
             }
-            lessonSetup.fill().ifPresent(key -> fill(lab, key));
         }
         runLines(lessonSetup.then());
     }
@@ -64,11 +63,12 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
         var programs = runner.checker().programs(runner.lesson());
         var engine = programs.target().engineOf(lessonSetup);
         if (programs.target().onMachines()) {
-            // The machines' own settings may include a longer election timeout.
             return host.machines()
                     .orElseThrow()
                     .lab()
-                    .withSettings(settings(described.settings(), lessonSetup, engine))
+                    .withEngine(engine)
+                    .withSettings(
+                            settings(inheritedSettings(described.settings()), lessonSetup, engine))
                     .withTls(lessonSetup.tls());
         }
         var lab =
@@ -101,16 +101,19 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
         return settings;
     }
 
-    private static void fill(LiveLab lab, String key) {
-        var node = lab.client(lab.lab().nodes().getFirst());
-
-        for (int i = 0; node.status().toOptional().filter(NodeStatus::isFull).isEmpty(); i++) {
-            if (i == MAX_FILL_WRITES) {
-                throw failed(
-                        "the quota is not reached: lower quota-backend-bytes under 'settings'");
-            }
-            var _ = node.put(key, "x".repeat(FILL_BYTES));
+    /** The machines' own settings may include a longer election timeout. */
+    private LabSettings inheritedSettings(LabSettings own) {
+        if (!runner.lesson().isIncident()) {
+            return own;
         }
+        var settings = LabSettings.NONE;
+        for (var flag : MACHINE_SETTINGS) {
+            var value = own.written().get(flag);
+            if (value != null) {
+                settings = settings.with(flag, value);
+            }
+        }
+        return settings;
     }
 
     private void provision(LiveLab lab, LessonSetup lessonSetup) throws InterruptedException {
@@ -118,14 +121,18 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
         new LabPreflight(lab).check(nodes);
         lab.prepare(host::showProgress);
         lab.folder().record(lab.lab());
-        lab.folder().save(LessonChecker.OWNER_KEY, runner.lesson().name());
+        if (runner.lesson().isIncident()) {
+            new IncidentStore(lab.folder()).markLab();
+        } else {
+            lab.folder().save(LessonChecker.OWNER_KEY, runner.lesson().name());
+        }
         if (!(lab.driver() instanceof MachineDriver)) {
             lab.folder().markShortLived();
             lab.create(nodes, host::showProgress);
             lab.faultDaemon()
                     .setRelayMode(RelayMode.valueOf(lessonSetup.relay().toUpperCase(Locale.ROOT)));
         }
-        var history = new ProgressStore(host.folder()).history().read();
+        var history = runner.checker().store().history().read();
         var placeholders =
                 runner.checker().names(runner.lesson(), LabObserver.outline(lab), history);
         var scope = runner.commands().scope();
@@ -218,9 +225,12 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
         }
     }
 
-    private static LabException failed(String why) {
-        return LabException.unavailable(
-                "the lesson's lab is not ready, since %s%n`labctl lesson reset` tries again."
-                        .formatted(why));
+    LabException failed(String why) {
+        var message =
+                runner.lesson().isIncident()
+                        ? "the incident cannot be set up, since %s%nSee `labctl doctor`, and retry."
+                        : "the lesson's lab is not ready, since %s%n`labctl lesson reset` tries"
+                                + " again.";
+        return LabException.unavailable(message.formatted(why));
     }
 }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import turtlelab.classroom.lesson.LabOperation;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.LessonLine;
 import turtlelab.classroom.lesson.LessonProgress;
@@ -45,7 +46,7 @@ record LessonLineRunner(
     Optional<String> execute(LessonLine line, LessonProgress progress) throws InterruptedException {
         try {
             var problem = dispatch(line, progress);
-            new BackgroundClients(host.folder()).drain(this::print);
+            new BackgroundClients(checker.store()).drain(this::print);
             return problem;
         } catch (RefusedLineException e) {
             return failure(String.valueOf(e.getMessage()));
@@ -62,7 +63,7 @@ record LessonLineRunner(
     }
 
     LessonCommandRunner commands() {
-        return new LessonCommandRunner(host, checker.programs(lesson));
+        return new LessonCommandRunner(host, checker.programs(lesson), checker.store());
     }
 
     private Optional<String> dispatch(LessonLine line, LessonProgress progress)
@@ -95,6 +96,9 @@ record LessonLineRunner(
                 print("$ labctl lesson answer " + ShellCommand.of(text).commandLine());
                 checker.answer(lesson, text);
             }
+            case LessonLine.Operation operation -> {
+                return apply(operation);
+            }
             case LessonLine.Until(var state) -> {
                 print("(waiting for %s)".formatted(state));
                 var history = await(progress, it -> it.endsWith(state));
@@ -103,6 +107,24 @@ record LessonLineRunner(
                             "this condition was not met within a minute: %s. %s"
                                     .formatted(state, history.describe(state)));
                 }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> apply(LessonLine.Operation operation)
+            throws InterruptedException, IOException {
+        var lab =
+                host.existingLab().orElseThrow(() -> new RefusedLineException(LessonChecker.GONE));
+        var operator = new LabOperator(lab);
+        if (operation.kind() != LabOperation.REPLAY_ORDERS) {
+            print("(%s %s)".formatted(operation.kind(), operation.subject()));
+            return operator.apply(operation);
+        }
+        for (var command : operator.replayCommands(operation.subject())) {
+            var problem = run(command);
+            if (problem.isPresent()) {
+                return problem;
             }
         }
         return Optional.empty();
@@ -171,7 +193,7 @@ record LessonLineRunner(
     }
 
     /** Returns the history once it is as wanted, or at the deadline. */
-    private StepHistory await(LessonProgress progress, Predicate<StepHistory> wanted)
+    StepHistory await(LessonProgress progress, Predicate<StepHistory> wanted)
             throws InterruptedException {
         var deadline = Deadline.in(isScript ? TIMEOUT : RETRY_PAUSE, host.time());
         var timeline = checker.timeline(lesson, progress);

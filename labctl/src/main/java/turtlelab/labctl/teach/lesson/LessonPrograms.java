@@ -8,21 +8,25 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.LessonRequirement;
+import turtlelab.classroom.lesson.LessonSetup;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.EtcdBinary;
+import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
 
 /** The programs that a lesson uses on this machine. */
 public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget target) {
     /** Why the lesson cannot run here, with the fix; empty if it can. */
     public Optional<String> obstacle() {
-        if (target.onMachines() && (target.engine() == Engine.ETCD || !suitsMachines())) {
+        if (target.onMachines() && !suitsMachines()) {
             return Optional.of(
                     "it needs local processes: leave out --driver, and add --seat 1 to keep the"
                             + " machines");
         }
-        if (target.engine() == Engine.ETCD && locator.onPath("etcd").isEmpty()) {
+        if (target.engine() == Engine.ETCD
+                && !lesson.isIncident()
+                && locator.onPath("etcd").isEmpty()) {
             return Optional.of(
                     "there is no etcd on the PATH: apt install etcd-server, or pass --engine"
                             + " turtled");
@@ -34,8 +38,26 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
                 .findFirst();
     }
 
+    /** Why the lesson cannot run here or on these machines, with the fix; empty if it can. */
+    public Optional<String> obstacle(Optional<LiveLab> machines) {
+        var obstacle = obstacle();
+        if (obstacle.isPresent() || !target.onMachines()) {
+            return obstacle;
+        }
+        int count = machines.map(it -> it.lab().nodes().size()).orElse(0);
+        var advice =
+                "it needs %d machines, and there are %d: create them with `TURTLES=%d vagrant up`,"
+                        + " or leave out --driver";
+        return lesson.setups()
+                .map(LessonSetup::size)
+                .filter(it -> it != count)
+                .findFirst()
+                .map(it -> advice.formatted(it, count, it));
+    }
+
     private boolean suitsMachines() {
-        return !lesson.needs().contains(LessonRequirement.LOCAL)
+        return (lesson.isIncident() || target.engine() == Engine.TURTLED)
+                && !lesson.needs().contains(LessonRequirement.LOCAL)
                 && !lesson.uses("time")
                 && lesson.setups()
                         .allMatch(it -> it.size() > 0 && it.serve().isEmpty() && !it.needsEtcd());

@@ -59,7 +59,7 @@ record LessonServices(LabFolder folder) {
 
     /** Also ends the lesson's background clients. */
     void stop() throws InterruptedException {
-        var all = new ArrayList<>(new BackgroundClients(folder).all());
+        var all = new ArrayList<>(new BackgroundClients(new ProgressStore(folder)).all());
         COMMANDS.forEach(it -> all.add(daemon(home(it))));
         for (var daemon : all) {
             daemon.kill();

@@ -1,6 +1,9 @@
 package turtlelab.labctl.teach.lesson;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,14 +22,17 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.kube.KubeControlPlane;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.NodeReport;
-import turtlelab.labctl.teach.incident.IncidentStore;
+import turtlelab.labctl.teach.canary.OrderLog;
+import turtlelab.labctl.teach.canary.PriceCache;
+import turtlelab.labctl.teach.canary.ShopOrder;
+import turtlelab.labctl.teach.canary.ShopStore;
 
 /**
  * The running lab as lesson checks see it.
  *
  * @param status the probe that this observation began with
  */
-record LiveLabReader(LiveLab lab, LabStatus status) implements LabReader {
+record LiveLabReader(LiveLab lab, LabStatus status, Path scratch) implements LabReader {
 
     /** The key that is written to measure the write latency. */
     static final String LATENCY_KEY = "lesson-probe";
@@ -110,7 +116,7 @@ record LiveLabReader(LiveLab lab, LabStatus status) implements LabReader {
 
     @Override
     public long countSnapshots() {
-        return SnapshotCounter.count(new ProgressStore(lab.folder()).scratch());
+        return SnapshotCounter.count(scratch);
     }
 
     @Override
@@ -141,5 +147,63 @@ record LiveLabReader(LiveLab lab, LabStatus status) implements LabReader {
                         .isPresent()
                 ? "repaired"
                 : "none";
+    }
+
+    @Override
+    public boolean hasCompacted(long revision) {
+        for (var node : nodes()) {
+            try {
+                var _ = client(node).keys().read(mark(RangeQuery.of(LATENCY_KEY).at(revision)));
+            } catch (GatewayException e) {
+                if (e.isCompacted()) {
+                    return true;
+                }
+            } catch (IOException _) {
+                continue; // another node may know
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public Optional<JsonNode> readV2(String directory) {
+        return source().map(
+                        it ->
+                                lab.client(it.node())
+                                        .v2(directory)
+                                        .toOptional()
+                                        .orElseGet(MissingNode::getInstance));
+    }
+
+    @Override
+    public Optional<Long> lastOrderMillis() {
+        return new OrderLog(shopDir())
+                .orders().reversed().stream().findFirst().map(ShopOrder::millis);
+    }
+
+    @Override
+    public Optional<Long> countMissingOrders() {
+        return shop().flatMap(it -> it.missing(new OrderLog(shopDir()).orders()))
+                .map(it -> (long) it.size());
+    }
+
+    @Override
+    public Optional<Boolean> isPriceStale() {
+        var cached = new PriceCache(shopDir()).state(); // first, or it may be ahead of the read
+        var stored = shop().flatMap(it -> it.read(ShopStore.PRICE));
+        if (cached.isEmpty() || stored.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                cached.get().revision() > stored.get().revision()
+                        || !cached.get().price().equals(stored.get().value()));
+    }
+
+    private Optional<ShopStore> shop() {
+        return source().map(it -> new ShopStore(lab.client(it.node())));
+    }
+
+    private Path shopDir() {
+        return new IncidentStore(lab.folder()).path();
     }
 }

@@ -15,6 +15,7 @@ import turtlelab.common.base.InParallel;
 import turtlelab.common.base.Json;
 import turtlelab.common.text.AtomicFile;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.LogCursor;
 
 /**
  * A reader of what the nodes have logged since its last call, in any process. At debug level both
@@ -25,9 +26,6 @@ import turtlelab.labctl.lab.LiveLab;
 record NodeLogReader(Path cursors) {
     private static final int MAX_LINES = 3000;
     private static final int MAX_REQUESTS = 100;
-
-    /** One line is not enough to find the place again: a fatal error has no time stamp. */
-    private static final int CURSOR_LINES = 20;
 
     private static final Set<String> MONITORING =
             Set.of(
@@ -105,22 +103,12 @@ record NodeLogReader(Path cursors) {
         for (int i = 0; i < nodes.size(); i++) {
             var name = nodes.get(i).name();
             var tail = tails.get(i);
-            lines.put(name, linesAfter(tail, before.path(name).asInt()));
-            after.put(name, tail.isEmpty() ? before.path(name).asInt() : cursor(tail));
+            lines.put(name, new LogCursor(before.path(name).asInt()).newLines(tail));
+            after.put(
+                    name,
+                    tail.isEmpty() ? before.path(name).asInt() : LogCursor.after(tail).hash());
         }
         AtomicFile.writePrivately(cursors, Json.write(after));
         return new NewLines(lines);
-    }
-
-    static List<String> linesAfter(List<String> tail, int cursor) {
-        int end = tail.size();
-        while (end > 0 && cursor(tail.subList(0, end)) != cursor) {
-            end--;
-        }
-        return tail.subList(end, tail.size());
-    }
-
-    static int cursor(List<String> lines) {
-        return lines.subList(Math.max(0, lines.size() - CURSOR_LINES), lines.size()).hashCode();
     }
 }

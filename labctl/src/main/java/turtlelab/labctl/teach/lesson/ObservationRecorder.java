@@ -62,7 +62,7 @@ record ObservationRecorder(ProgressStore store, Supplier<Optional<LiveLab>> lab,
         var state =
                 live.isEmpty()
                         ? ObservedLab.NOTHING
-                        : new LabObserver(live.get(), lesson).observe(measures);
+                        : new LabObserver(live.get(), lesson, store.scratch()).observe(measures);
         lines.requests()
                 .forEach(
                         it ->

@@ -39,7 +39,12 @@ public final class ProgressStore {
     private final Path path;
 
     public ProgressStore(LabFolder folder) {
-        path = folder.path().resolveSibling(folder.path().getFileName() + "-lessons");
+        this(folder.path().resolveSibling(folder.path().getFileName() + "-lessons"));
+    }
+
+    /** The store of an incident, which may run inside a lesson. */
+    ProgressStore(Path path) {
+        this.path = path;
     }
 
     /** The learner's progress; empty if no lesson is active. Contacts no node. */

@@ -43,7 +43,12 @@ class RoomCommandIT {
         roomAgent = new RoomAgent(seat());
         var room = new RoomAgent(new LabFolder(home.resolve(".lab"))).room();
         roomRoster =
-                new RoomRoster(room.store(), Map.of(), InstantSource.system(), new SecureRandom());
+                new RoomRoster(
+                        room.store(),
+                        Map.of(),
+                        List.of(),
+                        InstantSource.system(),
+                        new SecureRandom());
         server = RoomServer.open(RoomAddress.parse("127.2.80.2:0"), roomRoster, room, Clock.SYSTEM);
     }
 

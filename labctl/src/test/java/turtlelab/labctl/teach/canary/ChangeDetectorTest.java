@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.labctl.lab.CommandLog;
+import turtlelab.labctl.teach.RpcCounters;
 
 /** Tests of how served requests become the steps of an incident. */
 class ChangeDetectorTest {
@@ -14,7 +15,7 @@ class ChangeDetectorTest {
     private final ChangeDetector detector = new ChangeDetector("turtle1", _ -> disarmed);
 
     private List<String> scrape(int puts, int txns, int alarms) {
-        var line = ChangeDetector.METRIC + "{grpc_code=\"OK\",grpc_method=\"%s\"} %d%n";
+        var line = RpcCounters.METRIC + "{grpc_code=\"OK\",grpc_method=\"%s\"} %d%n";
         var metrics =
                 line.formatted("Put", puts)
                         + line.formatted("Txn", txns)

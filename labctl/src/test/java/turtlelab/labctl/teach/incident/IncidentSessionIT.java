@@ -1,18 +1,18 @@
 package turtlelab.labctl.teach.incident;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.classroom.incident.IncidentAttempt;
-import turtlelab.classroom.incident.IncidentCatalog;
+import turtlelab.common.text.AtomicFile;
 import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.fault.model.FaultSpec;
@@ -23,7 +23,8 @@ import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.teach.canary.ChangeLog;
 import turtlelab.labctl.teach.canary.ServedChange;
-import turtlelab.labctl.teach.incident.scenario.IncidentScenario;
+import turtlelab.labctl.teach.lesson.IncidentStore;
+import turtlelab.labctl.teach.lesson.LabReplacementGuard;
 
 /** Tests with nodes that respond but hold no keys, so no canary starts. */
 class IncidentSessionIT {
@@ -49,20 +50,30 @@ class IncidentSessionIT {
         return new IncidentStore(new LabFolder(folder.resolve(".lab")));
     }
 
+    /** As version 0.1.1 stored it, without its texts and files. */
     private void open() {
-        var cast = Map.of("node", "turtle3", "other", "turtle1", "url", "");
+        var stored =
+                """
+                {"name":"amnesia","cast":{"node":"turtle3","other":"turtle1","url":""},\
+                "blind":false,"began":%d,"remarks":[]}\
+                """;
         store().prepare();
         store().commands().enable();
-        store().save(new IncidentAttempt("amnesia", cast, false, FaultStore.now(), List.of()));
+        AtomicFile.write(store().path().resolve("shift.json"), stored.formatted(FaultStore.now()));
     }
 
     @Test
-    void everyIncidentHasItsOwnScenario() {
-        assertThat(
-                        IncidentCatalog.all().stream()
-                                .map(it -> IncidentScenario.of(it.name()).getClass())
-                                .distinct())
-                .hasSameSizeAs(IncidentCatalog.all());
+    void aMistakeInAnIncidentsFileLeavesTheLabIntact() throws IOException {
+        assertThat(labctl("incident new mine").exitCode()).isZero();
+        assertThat(labctl("incident list mine").out()).contains("One turtle serves old data");
+        assertThat(labctl("lesson start mine --replace").err()).contains("`labctl incident`");
+        Files.writeString(folder.resolve("mine/text.md"), "# pager\nOnly this.");
+
+        var refused = labctl("incident start mine --replace");
+
+        assertThat(refused.exitCode()).isEqualTo(1);
+        assertThat(refused.err()).contains("mine/text.md:2", "'# cause'");
+        assertThat(driver.running()).hasSize(3);
     }
 
     @Test
@@ -178,10 +189,11 @@ class IncidentSessionIT {
     @Test
     void theLabOfALessonNeedsNoConsent() throws InterruptedException {
         var lab = TestLabs.live(store().folder().recorded().orElseThrow(), driver, folder);
-        assertThat(new LabReplacementGuard(lab).reasonToKeep()).isPresent();
+        assertThatThrownBy(new LabReplacementGuard(lab)::requireExpendable)
+                .hasMessageContaining("--replace");
 
         lab.folder().save("lesson", "verdict");
 
-        assertThat(new LabReplacementGuard(lab).reasonToKeep()).isEmpty();
+        assertThatCode(new LabReplacementGuard(lab)::requireExpendable).doesNotThrowAnyException();
     }
 }

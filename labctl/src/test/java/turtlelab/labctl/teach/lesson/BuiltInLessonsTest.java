@@ -21,7 +21,7 @@ import turtlelab.classroom.lesson.format.LessonLineParser;
 class BuiltInLessonsTest {
     @Test
     void theLessonsAreBuiltInAndEachHasWhatANewcomerNeeds() {
-        var lessonCatalog = BuiltInLessons.fromClassPath();
+        var lessonCatalog = BuiltInLessons.fromClassPath("lessons");
         assertThat(lessonCatalog.names())
                 .startsWith("first-cluster")
                 .contains("at-three", "backup");

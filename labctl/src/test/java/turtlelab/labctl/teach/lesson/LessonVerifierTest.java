@@ -12,7 +12,7 @@ import turtlelab.classroom.lesson.Lesson;
 
 class LessonVerifierTest {
     private final Lesson lesson =
-            BuiltInLessons.fromClassPath().find("locks").orElseThrow().parse();
+            BuiltInLessons.fromClassPath("lessons").find("locks").orElseThrow().parse();
     private final List<String> verbs = new ArrayList<>();
 
     /** Verifies a lesson whose checks exit with these codes, in order. */

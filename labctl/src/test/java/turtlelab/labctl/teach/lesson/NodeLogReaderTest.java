@@ -7,6 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import turtlelab.classroom.lesson.check.ServedRequest;
 import turtlelab.common.base.Json;
+import turtlelab.labctl.lab.LogCursor;
 
 class NodeLogReaderTest {
     private static String stats(int time, String method, int size, String content) {
@@ -47,12 +48,10 @@ class NodeLogReaderTest {
 
     @Test
     void aRepeatedErrorIsNewAndAReplacedLogIsReadWhole() {
-        int cursor = NodeLogReader.cursor(List.of("1 start", "fatal"));
+        var cursor = LogCursor.after(List.of("1 start", "fatal"));
 
-        assertThat(
-                        NodeLogReader.linesAfter(
-                                List.of("1 start", "fatal", "2 start", "fatal"), cursor))
+        assertThat(cursor.newLines(List.of("1 start", "fatal", "2 start", "fatal")))
                 .containsExactly("2 start", "fatal");
-        assertThat(NodeLogReader.linesAfter(List.of("3 start"), cursor)).containsExactly("3 start");
+        assertThat(cursor.newLines(List.of("3 start"))).containsExactly("3 start");
     }
 }

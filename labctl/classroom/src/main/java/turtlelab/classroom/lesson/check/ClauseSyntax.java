@@ -30,6 +30,8 @@ enum ClauseSyntax {
             "(anonymous|[^: ]+:\\S+) (read|write) \\S+",
             "USER:PASSWORD or `anonymous`, then `read` or `write`, then a key"),
     INCIDENT("none|open|repaired", "`none`, `open` or `repaired`"),
+    PRICE("stale|current", "`stale` or `current`"),
+    REVISION("[1-9][0-9]{0,17}", "a revision, such as 5"),
     REQUEST(
             "write|" + String.join("|", ServedRequest.METHODS.keySet()),
             "one of write, " + String.join(", ", new TreeSet<>(ServedRequest.METHODS.keySet()))),

@@ -128,6 +128,14 @@ final class ClusterChecks {
                 amount);
     }
 
+    static CheckResult testSkewedClocks(CheckContext context, String amount) {
+        var lab = context.lab();
+        return CheckResult.ofCount(
+                "skewed clocks",
+                lab.names(it -> lab.fact(LabFact.SKEWED_CLOCK, it.name()).isPresent()),
+                amount);
+    }
+
     static CheckResult testRestarted(CheckContext context, String amount) {
         var restarted =
                 context.lab()

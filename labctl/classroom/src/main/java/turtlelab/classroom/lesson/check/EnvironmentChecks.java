@@ -35,7 +35,7 @@ final class EnvironmentChecks {
 
     private EnvironmentChecks() {}
 
-    private static CheckDefinition number(
+    static CheckDefinition number(
             String label, LabFact fact, Function<LabReader, Optional<Long>> probe) {
         return CheckDefinition.state(
                         ClauseSyntax.AMOUNT,

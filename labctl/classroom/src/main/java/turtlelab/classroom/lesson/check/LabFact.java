@@ -20,12 +20,18 @@ public enum LabFact {
     CUT_LINKS("cut-links"),
     /** By node: present if fsync latency is injected. */
     SLOW_DISK("slow-disk"),
+    /** By node: present if its wall clock is off by more than half a minute. */
+    SKEWED_CLOCK("skewed-clock"),
     /** By node and text: present if the node logged it since the previous observation. */
     LOGGED("logged"),
     /** By node and metric selector. */
     METRIC("metric"),
     ALARM("alarm"),
     REVISION("revision"),
+    /** By revision: whether a node has compacted it. */
+    COMPACTED("compacted"),
+    /** By v2 directory: the longest TTL of its keys, in seconds. */
+    V2_TTL("v2-ttl"),
     /** By key. */
     MOD_REVISION("mod-revision"),
     /** By key: the value before the current one. */
@@ -55,7 +61,12 @@ public enum LabFact {
     ENTRY_INDEX("entry-index"),
     /** By sender: the kinds of its held messages, separated by spaces. */
     HELD("held"),
-    INCIDENT("incident");
+    INCIDENT("incident"),
+    /** The latency of the shop's last order. */
+    ORDER_MS("order-ms"),
+    MISSING_ORDERS("missing-orders"),
+    /** {@code stale} or {@code current}. */
+    PRICE("price");
 
     private final String storedName;
 

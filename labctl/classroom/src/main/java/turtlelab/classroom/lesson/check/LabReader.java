@@ -1,5 +1,6 @@
 package turtlelab.classroom.lesson.check;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
 import turtlelab.common.client.GatewayCluster;
@@ -41,4 +42,18 @@ public interface LabReader {
 
     /** {@code none}, {@code open} or {@code repaired}. */
     String incidentState();
+
+    /** Whether any node has compacted this revision. */
+    boolean hasCompacted(long revision);
+
+    /** The v2 listing of a directory; without nodes if it does not exist. */
+    Optional<JsonNode> readV2(String directory);
+
+    Optional<Long> lastOrderMillis();
+
+    /** How many of the shop's acknowledged orders the cluster lacks. */
+    Optional<Long> countMissingOrders();
+
+    /** Whether the shop's cache disagrees with the cluster; empty if it has none. */
+    Optional<Boolean> isPriceStale();
 }

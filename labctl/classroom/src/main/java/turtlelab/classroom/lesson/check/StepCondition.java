@@ -14,6 +14,8 @@ public record StepCondition(When when, Clauses clauses, String otherwise, Option
     public enum When {
         /** At the last one. */
         NOW,
+        /** Not at the last one. */
+        NOT_NOW,
         /** At any. */
         ONCE,
         /** After the moment that met the preceding {@code once} or {@code later}. */
@@ -21,9 +23,18 @@ public record StepCondition(When when, Clauses clauses, String otherwise, Option
         /** At none. */
         NEVER;
 
+        /** Whether only the last observation counts. */
+        public boolean isAboutNow() {
+            return this == NOW || this == NOT_NOW;
+        }
+
         @Override
         public String toString() {
-            return name().toLowerCase(Locale.ROOT);
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
+    }
+
+    public boolean appliesTo(String engineId) {
+        return engine.orElse(engineId).equals(engineId);
     }
 }

@@ -16,27 +16,36 @@ public record StepHistory(List<LessonObservation> observations, LessonPlaceholde
 
     /** Returns the feedback for the unmet conditions, in order; for a dead end, only that. */
     public List<String> unmet(List<StepCondition> conditions) {
-        var unmet = new ArrayList<String>();
+        var feedback = new ArrayList<String>();
+        for (var condition : findUnmet(conditions)) {
+            var message = placeholders.expand(condition.otherwise()) + " ";
+            if (condition.when() == StepCondition.When.NEVER) {
+                return List.of(message + DEAD_END);
+            }
+            feedback.add((message + describe(condition.clauses())).strip());
+        }
+        return feedback;
+    }
+
+    /** Returns the unmet conditions, in order. */
+    public List<StepCondition> findUnmet(List<StepCondition> conditions) {
+        var unmet = new ArrayList<StepCondition>();
         int reached = -1;
         for (var condition : conditions) {
+            var when = condition.when();
             int found =
-                    switch (condition.when()) {
-                        case NOW -> first(condition.clauses(), observations.size() - 1);
+                    switch (when) {
+                        case NOW, NOT_NOW -> first(condition.clauses(), observations.size() - 1);
                         case ONCE, NEVER -> first(condition.clauses(), 0);
                         case LATER -> first(condition.clauses(), reached + 1);
                     };
-            if (condition.when() == StepCondition.When.ONCE
-                    || condition.when() == StepCondition.When.LATER) {
+            if (when == StepCondition.When.ONCE || when == StepCondition.When.LATER) {
                 reached = found;
             }
-            var message = placeholders.expand(condition.otherwise()) + " ";
-            boolean isFound = found < observations.size();
-            if (condition.when() == StepCondition.When.NEVER) {
-                if (isFound) {
-                    return List.of(message + DEAD_END);
-                }
-            } else if (!isFound) {
-                unmet.add((message + describe(condition.clauses())).strip());
+            boolean isForbidden =
+                    when == StepCondition.When.NEVER || when == StepCondition.When.NOT_NOW;
+            if ((found < observations.size()) == isForbidden) {
+                unmet.add(condition);
             }
         }
         return unmet;

@@ -15,7 +15,7 @@ final class ConditionParser {
     private static final List<String> KEYWORDS =
             Stream.of(CheckKeyword.values()).map(CheckKeyword::toString).toList();
     private static final List<String> KEYS =
-            List.of("now", "once", "later", "never", "else", "engine");
+            List.of("now", "not-now", "once", "later", "never", "else", "engine");
 
     private ConditionParser() {}
 
@@ -26,11 +26,11 @@ final class ConditionParser {
                         .filter(it -> yaml.get(it.toString()).isPresent())
                         .toList();
         if (whens.size() != 1) {
-            throw yaml.error("a condition has one of now, once, later and never");
+            throw yaml.error("a condition has one of now, not-now, once, later and never");
         }
         var when = whens.getFirst();
         var body = yaml.get(when.toString());
-        var clauses = when == StepCondition.When.NOW ? state(body) : past(body);
+        var clauses = when.isAboutNow() ? state(body) : past(body);
         return new StepCondition(
                 when,
                 clauses,

@@ -105,6 +105,14 @@ public record LessonCatalog(List<RawLesson> sources) {
         }
     }
 
+    public LessonCatalog lessons() {
+        return new LessonCatalog(sources.stream().filter(it -> !it.isIncident()).toList());
+    }
+
+    public LessonCatalog incidents() {
+        return new LessonCatalog(sources.stream().filter(RawLesson::isIncident).toList());
+    }
+
     /** Finds a lesson by name, directory or number. */
     public Optional<RawLesson> find(String query) {
         var number = query.matches("[0-9]+") ? "0*" + query.replaceFirst("^0+", "") + "-.*" : "";

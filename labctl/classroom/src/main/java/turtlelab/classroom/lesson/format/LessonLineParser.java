@@ -1,11 +1,14 @@
 package turtlelab.classroom.lesson.format;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import turtlelab.classroom.lesson.LabOperation;
 import turtlelab.classroom.lesson.LessonLine;
+import turtlelab.classroom.lesson.check.CheckKeyword;
 
 /** A parser for a lesson's commands. It knows a few shell idioms, but no shell ever reads them. */
 public final class LessonLineParser {
@@ -18,6 +21,7 @@ public final class LessonLineParser {
     private static final List<String> KINDS =
             List.of("run", "fails", "until", "background", "answer", "input", "input-kb");
     private static final int MAX_INPUT_KB = 2000;
+    private static final int MAX_TIMES = 10_000;
 
     private LessonLineParser() {}
 
@@ -46,7 +50,14 @@ public final class LessonLineParser {
         if (yaml.isText()) {
             return command(yaml, "run", "");
         }
-        yaml.allow(KINDS);
+        var known = new ArrayList<>(KINDS);
+        for (var operation : LabOperation.values()) {
+            if (yaml.keys().contains(operation.toString())) {
+                return operation(yaml, operation);
+            }
+            known.add(operation.toString());
+        }
+        yaml.allow(known);
         var kinds = yaml.keys().stream().filter(it -> !it.startsWith("input")).toList();
         if (kinds.size() != 1) {
             throw yaml.error("a line has one of run, fails, until, background and answer");
@@ -57,6 +68,21 @@ public final class LessonLineParser {
             case "answer" -> new LessonLine.Answer(yaml.get(kind).text());
             default -> command(yaml.get(kind), kind, input(yaml));
         };
+    }
+
+    private static LessonLine operation(LessonYaml yaml, LabOperation kind) {
+        yaml.allow(
+                kind.takesCount() ? List.of(kind.toString(), "times") : List.of(kind.toString()));
+        if (kind.needsShop() && !yaml.isInIncident()) {
+            throw yaml.error("only an incident has a shop: remove '%s'".formatted(kind));
+        }
+        var subject = yaml.get(kind.toString());
+        return new LessonLine.Operation(
+                kind,
+                kind.takesKey()
+                        ? subject.text()
+                        : ConditionParser.valid(CheckKeyword.NODE, subject),
+                yaml.get("times").map(it -> it.number(1, MAX_TIMES)).orElse(1));
     }
 
     private static String input(LessonYaml yaml) {
@@ -70,10 +96,15 @@ public final class LessonLineParser {
 
     private static LessonLine command(LessonYaml yaml, String kind, String input) {
         try {
-            return parse(
-                    yaml.text() + (kind.equals("background") ? " &" : ""),
-                    kind.equals("fails"),
-                    input);
+            var line =
+                    parse(
+                            yaml.text() + (kind.equals("background") ? " &" : ""),
+                            kind.equals("fails"),
+                            input);
+            if (line instanceof LessonLine.Background && yaml.isInIncident()) {
+                throw yaml.error("an incident has no background client but its shop: remove it");
+            }
+            return line;
         } catch (RefusedLineException e) {
             throw yaml.error(String.valueOf(e.getMessage()));
         }

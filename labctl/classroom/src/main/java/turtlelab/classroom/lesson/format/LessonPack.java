@@ -40,7 +40,7 @@ public final class LessonPack {
     public static byte[] of(LessonCatalog catalog) throws IOException {
         var files = new TreeMap<String, String>();
         for (var source : catalog.sources()) {
-            var _ = source.parse();
+            var _ = source.isIncident() ? source.parseIncident().lesson() : source.parse();
             if (files.containsKey(source.folder() + "/" + RawLesson.RULES)) {
                 throw new InvalidLessonException(
                         "two lessons are called %s: rename one".formatted(source.folder()));

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import turtlelab.classroom.lesson.LabOperation;
+import turtlelab.classroom.lesson.LessonLine;
 import turtlelab.classroom.lesson.LessonSetup;
 
 /** A parser for the {@code start} section of a lesson. */
@@ -32,6 +34,11 @@ final class LessonSetupParser {
         if (nodes == 0 && yaml.get("keys").isPresent()) {
             throw yaml.get("keys").error("keys need a cluster: add 'nodes: 3'");
         }
+        var then = new ArrayList<LessonLine>();
+        if (yaml.get("fill").isPresent()) {
+            then.add(new LessonLine.Operation(LabOperation.FILL, yaml.get("fill").text(), 1));
+        }
+        then.addAll(LessonLineParser.all(yaml.get("then")));
         return new LessonSetup(
                 yaml.get("serve").items().stream().map(LessonLineParser::service).toList(),
                 LessonLineParser.all(yaml.get("first")),
@@ -45,8 +52,7 @@ final class LessonSetupParser {
                 waiting(yaml.get("waiting"), nodes),
                 yaml.get("keys").texts(),
                 yaml.get("leader").map(it -> it.oneOf("running node", names(nodes))),
-                yaml.get("fill").map(LessonYaml::text),
-                LessonLineParser.all(yaml.get("then")));
+                then);
     }
 
     /** The first one is the default. */

@@ -47,7 +47,7 @@ final class LessonText {
         for (var step : steps) {
             if (parsed.of(step).isEmpty()) {
                 throw new InvalidLessonException(
-                        file, lines.size(), "a step has no text: write it under '# " + step + "'");
+                        file, lines.size(), "a text is missing: write it under '# " + step + "'");
             }
         }
         return parsed;
@@ -56,7 +56,7 @@ final class LessonText {
     private StringBuilder begin(String heading, int line, List<String> steps) {
         if (!steps.contains(heading.replace(RECORDED, ""))) {
             throw new InvalidLessonException(
-                    file, line, InvalidLessonException.unknown("step", heading, steps));
+                    file, line, InvalidLessonException.unknown("heading", heading, steps));
         }
         var section = new StringBuilder();
         if (sections.put(heading, section) != null) {

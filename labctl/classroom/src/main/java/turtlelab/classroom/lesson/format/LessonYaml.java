@@ -44,6 +44,10 @@ record LessonYaml(String file, YamlTree tree, String path, JsonNode node, List<S
         return !node.isMissingNode() && !node.isNull();
     }
 
+    boolean isInIncident() {
+        return tree.root().has(IncidentParser.SECTION);
+    }
+
     boolean isText() {
         return node.isTextual();
     }

@@ -3,7 +3,12 @@ package turtlelab.classroom.lesson.format;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import turtlelab.classroom.lesson.IncidentDefinition;
+import turtlelab.classroom.lesson.IncidentRoles;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.LessonRequirement;
 
@@ -32,6 +37,7 @@ public record RawLesson(String folder, String location, Map<String, String> file
                     "needs");
 
     private static final int MAX_MINUTES = 240;
+    private static final Pattern INCIDENT_SECTION = Pattern.compile("(?m)^[\"']?incident[\"']? *:");
 
     /** The name of the lesson: that of its folder without the number. */
     public String name() {
@@ -54,28 +60,71 @@ public record RawLesson(String folder, String location, Map<String, String> file
      * @throws InvalidLessonException at the first error
      */
     public Lesson parse() {
-        var root = LessonYaml.root(location + "/" + RULES, file(RULES));
+        var root = root();
         root.allow(LESSON_KEYS);
         var steps = root.get("steps").nonEmptyItems();
         var names = names(steps);
-        var lessonText = prose(TEXT, names, root);
-        files.keySet().stream()
-                .filter(it -> it.endsWith(".md"))
-                .forEach(it -> prose(it, names, root));
+        var lessonText = readTexts(names, root);
+
         return new Lesson(
                 name(),
                 root.get("title").text(),
                 root.get("track").map(LessonYaml::text).orElse(""),
-                root.get("needs").items().stream()
-                        .map(RawLesson::requirement)
-                        .collect(Collectors.toSet()),
+                requirements(root),
                 root.get("goal").text(),
                 root.get("minutes").number(1, MAX_MINUTES),
                 root.get("after").map(LessonYaml::text).map(RawLesson::withoutNumber),
                 LessonSetupParser.read(root.get("start")),
                 CaptureParser.all(root.get("learn")),
                 steps.stream().map(step -> LessonStepParser.read(step, lessonText)).toList(),
-                root.get("why").text());
+                root.get("why").text(),
+                false);
+    }
+
+    /** Whether it has the section {@code incident}, even if it has mistakes. */
+    public boolean isIncident() {
+        return INCIDENT_SECTION.matcher(files.getOrDefault(RULES, "")).find();
+    }
+
+    /** Parses an incident in order to validate or list it. */
+    public IncidentDefinition parseIncident() {
+        return parseIncident(IncidentRoles.DEFAULT);
+    }
+
+    private RawLesson with(IncidentRoles roles) {
+        var assigned = new TreeMap<>(files);
+        assigned.replaceAll((_, text) -> roles.assign(text));
+        return new RawLesson(folder, location, assigned);
+    }
+
+    /**
+     * Parses an incident and validates its translations.
+     *
+     * @throws InvalidLessonException at the first error
+     */
+    public IncidentDefinition parseIncident(IncidentRoles roles) {
+        var assigned = with(roles);
+        var root = assigned.root();
+        return IncidentParser.read(
+                name(), root, assigned.readTexts(IncidentParser.HEADINGS, root), roles);
+    }
+
+    private LessonYaml root() {
+        return LessonYaml.root(location + "/" + RULES, file(RULES));
+    }
+
+    private LessonText readTexts(List<String> headings, LessonYaml root) {
+        var text = prose(TEXT, headings, root);
+        files.keySet().stream()
+                .filter(it -> it.endsWith(".md"))
+                .forEach(it -> prose(it, headings, root));
+        return text;
+    }
+
+    static Set<LessonRequirement> requirements(LessonYaml root) {
+        return root.get("needs").items().stream()
+                .map(RawLesson::requirement)
+                .collect(Collectors.toSet());
     }
 
     private String file(String name) {

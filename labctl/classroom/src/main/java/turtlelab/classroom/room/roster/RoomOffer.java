@@ -3,7 +3,6 @@ package turtlelab.classroom.room.roster;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
-import turtlelab.classroom.incident.IncidentCatalog;
 
 /**
  * A lesson or incident that the teacher can offer. It is sent as an ordinary message with the
@@ -17,10 +16,10 @@ public record RoomOffer(String kind, String name) {
         return new RoomOffer("incident", name);
     }
 
-    static List<RoomOffer> all(Collection<String> lessons) {
+    static List<RoomOffer> all(Collection<String> lessons, List<String> incidents) {
         return Stream.concat(
                         lessons.stream().map(it -> new RoomOffer("lesson", it)),
-                        IncidentCatalog.all().stream().map(it -> ofIncident(it.name())))
+                        incidents.stream().map(RoomOffer::ofIncident))
                 .toList();
     }
 

@@ -27,6 +27,7 @@ public final class RoomRoster {
 
     private final RosterStore store;
     private final Map<String, LessonOutline> lessons;
+    private final List<RoomOffer> offers;
     private final InstantSource clock;
     private final JoinCode code;
     private final SeatTable seatTable = new SeatTable();
@@ -41,10 +42,12 @@ public final class RoomRoster {
     public RoomRoster(
             RosterStore store,
             Map<String, LessonOutline> lessons,
+            List<String> incidents,
             InstantSource clock,
             RandomGenerator random) {
         this.store = store;
         this.lessons = new LinkedHashMap<>(lessons);
+        this.offers = RoomOffer.all(lessons.keySet(), incidents);
         this.clock = clock;
         store.dropIfOld(clock);
         code =
@@ -133,7 +136,7 @@ public final class RoomRoster {
 
     /** The lessons and incidents that can be offered. */
     public List<RoomOffer> offers() {
-        return RoomOffer.all(lessons.keySet());
+        return offers;
     }
 
     /**

@@ -24,6 +24,8 @@ class StepHistoryTest {
         assertThat(meets(history, "once: { fault: isolate turtle1 }")).isTrue();
         assertThat(meets(history, "never: { fault: isolate turtle1 }")).isFalse();
         assertThat(meets(history, "never: { leader: none }")).isTrue();
+        assertThat(meets(history, "not-now: { fault: isolate turtle1 }")).isTrue();
+        assertThat(meets(history, "not-now: { leader: turtle1, healthy: 3 }")).isFalse();
     }
 
     @Test

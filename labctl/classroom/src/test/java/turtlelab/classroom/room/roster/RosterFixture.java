@@ -29,6 +29,7 @@ final class RosterFixture {
         return new RoomRoster(
                 store,
                 Map.of("quorum", new LessonOutline(5, 3, Map.of(1, question))),
+                List.of("molasses"),
                 () -> now,
                 random);
     }

@@ -55,7 +55,11 @@ class RoomServerTest {
     private void openAt(RoomAddress where) throws IOException {
         roomRoster =
                 new RoomRoster(
-                        folder.store(), Map.of(), InstantSource.system(), new SecureRandom());
+                        folder.store(),
+                        Map.of(),
+                        List.of("molasses"),
+                        InstantSource.system(),
+                        new SecureRandom());
         server = RoomServer.open(where, roomRoster, folder, time);
     }
 

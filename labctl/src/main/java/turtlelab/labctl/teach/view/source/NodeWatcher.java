@@ -14,6 +14,7 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.status.ClusterProbe;
+import turtlelab.labctl.teach.RpcCounters;
 
 /**
  * The pollers for one node. They never request {@code /health}: that is a quorum read, and in etcd
@@ -96,7 +97,7 @@ final class NodeWatcher implements AutoCloseable {
             return Duration.ZERO;
         }
         newFailures.drainPermits();
-        var metrics = lab.get().client(node).metrics(FailedRpcTracker.METRIC).toOptional();
+        var metrics = lab.get().client(node).metrics(RpcCounters.METRIC).toOptional();
         metrics.ifPresentOrElse(
                 it -> listener.accept(List.copyOf(failures.since(it))), this::signalFailures);
         return SLOW_POLL;

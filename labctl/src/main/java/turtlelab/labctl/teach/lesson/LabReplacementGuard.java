@@ -1,8 +1,10 @@
-package turtlelab.labctl.teach.incident;
+package turtlelab.labctl.teach.lesson;
 
 import java.util.Optional;
 import java.util.stream.Stream;
 import turtlelab.common.base.InParallel;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.teach.canary.ShopOrder;
@@ -10,11 +12,23 @@ import turtlelab.labctl.teach.canary.ShopStore;
 
 /** A check of what the user would lose if the existing lab were replaced. */
 public record LabReplacementGuard(LiveLab lab) {
-    /** Saved in a lab that a lesson created. */
-    private static final String LESSON_MARK = "lesson";
+    /**
+     * Throws a {@link LabException} that asks for {@code --replace}, unless nothing would be lost.
+     */
+    public void requireExpendable() throws InterruptedException {
+        var reason = reasonToKeep();
+        if (reason.isPresent()) {
+            throw LabException.refused(
+                    reason.get()
+                            + (lab.driver() instanceof MachineDriver
+                                    ? ": pass --replace to delete the data of their cluster; the"
+                                            + " machines stay"
+                                    : ": pass --replace to take the lab down, with all its data"));
+        }
+    }
 
     /** A phrase that says why the lab should be kept; empty if it holds nothing of value. */
-    public Optional<String> reasonToKeep() throws InterruptedException {
+    private Optional<String> reasonToKeep() throws InterruptedException {
         var incidents = new IncidentStore(lab.folder());
         if (incidents.isOpenInThisLab()) {
             return Optional.of("an incident is open, which `labctl incident` shows");
@@ -22,7 +36,7 @@ public record LabReplacementGuard(LiveLab lab) {
         if (lab.driver().hasInstalledDaemon()) {
             return Optional.of("this lab has machines of the driver " + lab.lab().driver());
         }
-        if (lab.folder().saved(LESSON_MARK).isPresent()) {
+        if (lab.folder().saved(LessonChecker.OWNER_KEY).isPresent()) {
             return Optional.empty(); // its keys are the lesson's
         }
         boolean isShop = incidents.ownsLab();
@@ -30,7 +44,8 @@ public record LabReplacementGuard(LiveLab lab) {
                 InParallel.map(lab.lab().nodes(), it -> userKeys(lab.client(it), isShop)).stream()
                         .flatMap(Optional::stream)
                         .toList();
-        if (counts.isEmpty()) {
+        // Only a majority is sure to have every acknowledged key.
+        if (counts.size() <= (isShop ? 0 : lab.lab().nodes().size() / 2)) {
             return Optional.of("this lab does not respond, and may hold keys of yours");
         }
         return counts.stream()

@@ -1,14 +1,20 @@
-package turtlelab.labctl.teach.incident;
+package turtlelab.labctl.teach.lesson;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Optional;
 import turtlelab.classroom.incident.AttemptRecord;
+import turtlelab.classroom.incident.Incident;
 import turtlelab.classroom.incident.IncidentAttempt;
+import turtlelab.classroom.lesson.IncidentRoles;
+import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.common.text.AtomicFile;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LabException;
@@ -36,11 +42,16 @@ public final class IncidentStore {
     }
 
     /** The directory of an open incident, which also holds the shop's order log and cache. */
-    Path path() {
+    public Path path() {
         return folder.path().resolve("incident.d");
     }
 
-    CommandLog commands() {
+    /** The files and observations of the open incident. */
+    ProgressStore exercise() {
+        return new ProgressStore(path().resolve("exercise"));
+    }
+
+    public CommandLog commands() {
         return new CommandLog(folder, "incident");
     }
 
@@ -68,7 +79,7 @@ public final class IncidentStore {
     }
 
     /** Creates the directory for a new incident. */
-    void prepare() {
+    public void prepare() {
         try {
             Files.createDirectories(path());
         } catch (IOException e) {
@@ -77,16 +88,14 @@ public final class IncidentStore {
     }
 
     void markLab() {
-        if (folder.isRecorded()) {
-            folder.save(MARK, "staged here");
-        }
+        folder.save(MARK, "staged here");
     }
 
-    void save(IncidentAttempt attempt) {
+    public void save(IncidentAttempt attempt) {
         AtomicFile.write(file(), text(attempt));
     }
 
-    void close(AttemptRecord report) throws InterruptedException {
+    public void close(AttemptRecord report) throws InterruptedException {
         if (folder.isRecorded()) {
             folder.save(LAST, text(report));
         }
@@ -113,11 +122,34 @@ public final class IncidentStore {
 
     private <T> T parse(String text, Class<T> type) {
         try {
-            return Optional.ofNullable(Mapper.JSON.readValue(text, type))
-                    .orElseThrow(this::damaged);
+            var tree = Mapper.JSON.readTree(text);
+            if (!((tree.has("shift") ? tree.get("shift") : tree) instanceof ObjectNode attempt)) {
+                throw damaged();
+            }
+            if (!attempt.has("incident")) {
+                attempt.set("incident", Mapper.JSON.valueToTree(describeBuiltIn(attempt)));
+            }
+            return Mapper.JSON.treeToValue(tree, type);
         } catch (JsonProcessingException _) {
             throw damaged();
         }
+    }
+
+    /** Version 0.1 stored no texts, but the roles and one node's URL. */
+    private Incident describeBuiltIn(JsonNode attempt) {
+        var cast = new HashMap<String, String>();
+        attempt.path("cast")
+                .properties()
+                .forEach(it -> cast.put(it.getKey(), it.getValue().asText()));
+        var node = "{" + cast.get("node") + "}";
+        return builtIn(attempt.path("name").asText())
+                .parseIncident(IncidentRoles.of(cast))
+                .incident()
+                .expand(it -> it.replace(node, cast.getOrDefault("url", node)));
+    }
+
+    RawLesson builtIn(String name) {
+        return BuiltInLessons.fromClassPath("incidents").find(name).orElseThrow(this::damaged);
     }
 
     private LabException damaged() {

@@ -1,0 +1,99 @@
+package turtlelab.labctl.cli.incident;
+
+import com.google.common.base.Suppliers;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import turtlelab.common.base.Clock;
+import turtlelab.drivers.machine.MachineDriver;
+import turtlelab.labctl.cli.lesson.CapturingInvoker;
+import turtlelab.labctl.cli.support.CommandInvoker;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.lab.Lab;
+import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.ProgramLocator;
+import turtlelab.labctl.lab.Seat;
+import turtlelab.labctl.provider.CliSession;
+import turtlelab.labctl.teach.lesson.LessonHost;
+
+/**
+ * An adapter that gives an incident access to one lab. It shows no progress, which would reveal the
+ * cause.
+ *
+ * @param session in the lab's folder
+ * @param planned the lab that the setup begins with
+ */
+record IncidentHost(
+        CommandInvoker invoker, CliSession session, LabFolder folder, Supplier<LiveLab> planned)
+        implements LessonHost {
+    /** On a busy machine the first call of a new JVM exceeds etcdctl's default timeouts. */
+    private static final Map<String, String> TIMEOUTS =
+            Map.of("ETCDCTL_DIAL_TIMEOUT", "30s", "ETCDCTL_COMMAND_TIMEOUT", "30s");
+
+    /** A host for a lab that is yet to be created. */
+    static IncidentHost of(LabOptions options, LiveLab planned) {
+        return new IncidentHost(
+                options.invoker(),
+                sessionIn(options, planned.folder()),
+                planned.folder(),
+                () -> planned);
+    }
+
+    /** A host for the lab that the options select. */
+    static IncidentHost of(LabOptions options) {
+        return new IncidentHost(
+                options.invoker(),
+                sessionIn(options, options.folder()),
+                options.folder(),
+                Suppliers.memoize(options::existing)::get);
+    }
+
+    static CliSession sessionIn(LabOptions options, LabFolder folder) {
+        var environment = new HashMap<>(options.session().environment());
+        environment.remove(Seat.VARIABLE);
+        environment.putAll(TIMEOUTS);
+        folder.seat().ifPresent(it -> environment.put(Seat.VARIABLE, it.toString()));
+        return options.session().with(environment).in(folder.path().resolveSibling(""));
+    }
+
+    @Override
+    public ProgramLocator programs() {
+        return session.context().programLocator();
+    }
+
+    @Override
+    public Clock time() {
+        return session.context().time();
+    }
+
+    @Override
+    public Optional<LiveLab> existingLab() {
+        return folder.recorded().map(this::live);
+    }
+
+    @Override
+    public Lab described() {
+        return planned.get().lab();
+    }
+
+    @Override
+    public Optional<LiveLab> machines() {
+        return Optional.of(planned.get()).filter(it -> it.driver() instanceof MachineDriver);
+    }
+
+    @Override
+    public LiveLab live(Lab lab) {
+        return planned.get().withLab(lab);
+    }
+
+    @Override
+    public CommandResult run(List<String> args, String input) {
+        return new CapturingInvoker(invoker, session).run(args, input);
+    }
+
+    @Override
+    public void showProgress(String line) {}
+}

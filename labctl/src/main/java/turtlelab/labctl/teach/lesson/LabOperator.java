@@ -1,0 +1,160 @@
+package turtlelab.labctl.teach.lesson;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import turtlelab.classroom.lesson.LabOperation;
+import turtlelab.classroom.lesson.LessonLine;
+import turtlelab.common.base.Deadline;
+import turtlelab.common.base.InParallel;
+import turtlelab.common.client.NodeStatus;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.machine.UnitStartException;
+import turtlelab.labctl.fault.action.KillFault;
+import turtlelab.labctl.fault.action.PauseFault;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.teach.canary.OrderLog;
+import turtlelab.labctl.teach.canary.PriceCache;
+import turtlelab.labctl.teach.canary.ShopStore;
+
+/** An executor of an exercise's {@link LabOperation}s on a running lab. */
+record LabOperator(LiveLab lab) {
+    private static final int FILL_BYTES = 200_000;
+    private static final int MAX_FILL_WRITES = 500;
+    private static final int WRITERS = 10;
+
+    /** Returns why the operation failed, if it did. */
+    Optional<String> apply(LessonLine.Operation operation) throws InterruptedException {
+        var subject = operation.subject();
+        boolean isDone =
+                switch (operation.kind()) {
+                    case FILL -> fill(subject);
+                    case OVERWRITE -> overwrite(subject, operation.times());
+                    case PLACE_ORDERS -> placeOrders(subject, operation.times());
+                    case CACHE_PRICE ->
+                            retry(() -> new PriceCache(shopDir()).fill(shop(subject), 0));
+                    default -> {
+                        change(operation.kind(), lab.lab().node(subject));
+                        yield true;
+                    }
+                };
+        if (isDone) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                operation.kind() == LabOperation.FILL
+                        ? "the quota is not reached: lower quota-backend-bytes under 'settings'"
+                        : "the cluster does not serve '%s: %s'"
+                                .formatted(operation.kind(), subject));
+    }
+
+    /** The commands that write the acknowledged orders which this node lacks. */
+    List<LessonLine.Run> replayCommands(String node) {
+        var url = lab.endpoint(lab.lab().node(node));
+        var commands = new ArrayList<LessonLine.Run>();
+        for (var order : shop(node).missing(new OrderLog(shopDir()).orders()).orElse(List.of())) {
+            commands.add(
+                    new LessonLine.Run(
+                            List.of("ctl", "--endpoints", url, "put", order.key(), order.value()),
+                            false,
+                            ""));
+        }
+        return commands;
+    }
+
+    private void change(LabOperation kind, NodeSpec node) throws InterruptedException {
+        var data = lab.driver().location(node).data();
+        var files = data.resolve("member").toString();
+        var copy = data.resolve("older").toString();
+        var shell = lab.driver().shell(node);
+        switch (kind) {
+            case LAUNCH -> launch(node);
+            case KILL -> new KillFault(lab, node).inject();
+            case COPY_DISK -> {
+                shell.expect(ShellCommand.of("rm", "-rf", copy));
+                new PauseFault(lab, node).inject();
+                try {
+                    shell.expect(ShellCommand.of("cp", "-Rp", files, copy));
+                } finally {
+                    new PauseFault(lab, node).heal();
+                }
+            }
+            case ERASE_DISK -> {
+                new KillFault(lab, node).inject();
+                shell.expect(ShellCommand.of("rm", "-rf", files));
+            }
+            case RESTORE_DISK -> {
+                change(LabOperation.ERASE_DISK, node);
+                shell.expect(ShellCommand.of("mv", copy, files));
+            }
+            default -> throw new IllegalArgumentException(kind + " changes no node");
+        }
+    }
+
+    private void launch(NodeSpec node) {
+        try {
+            lab.launch(node);
+        } catch (UnitStartException _) {
+            return; // systemd saw it exit at once, which the exercise may intend
+        }
+    }
+
+    private boolean fill(String key) {
+        var node = lab.client(lab.lab().nodes().getFirst());
+        for (int i = 0; i < MAX_FILL_WRITES; i++) {
+            if (node.status().toOptional().filter(NodeStatus::isFull).isPresent()) {
+                return true;
+            }
+            var _ = node.put(key, "x".repeat(FILL_BYTES));
+        }
+        return false;
+    }
+
+    private boolean overwrite(String key, int times) throws InterruptedException {
+        var node = lab.client(lab.lab().nodes().getFirst());
+        var left = new AtomicInteger(times);
+        var deadline = Deadline.in(LessonLineRunner.TIMEOUT, lab.time());
+        while (left.get() > 0 && !deadline.isOver()) {
+            InParallel.forEach(
+                    Collections.nCopies(WRITERS, node),
+                    client -> {
+                        while (left.get() > 0
+                                && client.put(key, String.valueOf(times - left.get()))
+                                        .toOptional()
+                                        .isPresent()) {
+                            left.decrementAndGet();
+                        }
+                    });
+            lab.time().pause(LessonLineRunner.POLL_INTERVAL);
+        }
+        return left.get() <= 0;
+    }
+
+    private boolean placeOrders(String node, int count) throws InterruptedException {
+        var log = new OrderLog(shopDir());
+        for (int i = 0; i < count; i++) {
+            if (!retry(() -> log.placeOrder(node, shop(node)))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean retry(BooleanSupplier request) throws InterruptedException {
+        return Deadline.in(LessonLineRunner.TIMEOUT, lab.time())
+                .await(LessonLineRunner.POLL_INTERVAL, request);
+    }
+
+    private ShopStore shop(String node) {
+        return new ShopStore(lab.client(lab.lab().node(node)));
+    }
+
+    private Path shopDir() {
+        return new IncidentStore(lab.folder()).path();
+    }
+}
