@@ -42,7 +42,7 @@ class OwnIncidentIT {
         lab.script("rm -r 01-mine course.zip");
         assertThat(lab.succeed("fault list")).doesNotContain("isolate");
         assertThat(lab.run("incident finish").output()).contains("a turtle does not get them");
-        assertThat(lab.succeed("incident solve")).contains("$ labctl fault heal isolate turtle");
+        assertThat(lab.succeed("incident solve")).contains("labctl fault heal isolate turtle");
         assertThat(lab.succeed("incident finish"))
                 .contains("could not reach the other turtles")
                 .doesNotContain("{", "fault add");

@@ -46,7 +46,7 @@ class RoomCommandIT {
                 new RoomRoster(
                         room.store(),
                         Map.of(),
-                        List.of(),
+                        List.of("molasses"),
                         InstantSource.system(),
                         new SecureRandom());
         server = RoomServer.open(RoomAddress.parse("127.2.80.2:0"), roomRoster, room, Clock.SYSTEM);

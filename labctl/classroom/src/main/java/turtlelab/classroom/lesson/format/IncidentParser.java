@@ -41,23 +41,7 @@ final class IncidentParser {
         root.allow(FILE_KEYS);
         var yaml = root.get(SECTION);
         yaml.allow(KEYS);
-        var par =
-                new Incident.Par(
-                        root.get("minutes").number(1, MAX_MINUTES),
-                        yaml.get("par-steps").number(1, MAX_STEPS));
-        var signs = yaml.get("signs").nonEmptyItems().stream().map(IncidentParser::sign).toList();
-        var incident =
-                new Incident(
-                        name,
-                        root.get("title").text(),
-                        paragraph(text, "pager"),
-                        par,
-                        yaml.get("hints").nonEmptyItems().stream().map(LessonYaml::text).toList(),
-                        new Incident.Debrief(
-                                paragraph(text, "cause"),
-                                signs,
-                                paragraph(text, "repair"),
-                                paragraph(text, "worse")));
+        var incident = describe(name, root, text);
         var symptoms =
                 yaml.get("symptoms").nonEmptyItems().stream()
                         .map(ConditionParser::condition)
@@ -76,7 +60,7 @@ final class IncidentParser {
                         "",
                         RawLesson.requirements(root),
                         "",
-                        par.minutes(),
+                        incident.par().minutes(),
                         Optional.empty(),
                         setup(root.get("start")),
                         CaptureParser.all(root.get("learn")),
@@ -94,6 +78,26 @@ final class IncidentParser {
                 yaml.get("canary")
                         .map(it -> ConditionParser.valid(CheckKeyword.NODE, it))
                         .orElse(roles.other()));
+    }
+
+    private static Incident describe(String name, LessonYaml root, LessonText text) {
+        var yaml = root.get(SECTION);
+        var par =
+                new Incident.Par(
+                        root.get("minutes").number(1, MAX_MINUTES),
+                        yaml.get("par-steps").number(1, MAX_STEPS));
+        var signs = yaml.get("signs").nonEmptyItems().stream().map(IncidentParser::sign).toList();
+        return new Incident(
+                name,
+                root.get("title").text(),
+                paragraph(text, "pager"),
+                par,
+                yaml.get("hints").nonEmptyItems().stream().map(LessonYaml::text).toList(),
+                new Incident.Debrief(
+                        paragraph(text, "cause"),
+                        signs,
+                        paragraph(text, "repair"),
+                        paragraph(text, "worse")));
     }
 
     private static LessonSetup setup(LessonYaml yaml) {

@@ -22,7 +22,7 @@ class IncidentParserTest {
             """
             title: Slow
             minutes: 2
-            start: { nodes: 3, then: [kill: "{node.name}", "labctl ctl --endpoints {other} put a b"] }
+            start: {nodes: 3, then: [kill: "{node.name}", "labctl ctl --endpoints {other} put a b"]}
             incident:
               par-steps: 2
               symptoms: [{ now: { running: 2 }, else: It runs. }]
