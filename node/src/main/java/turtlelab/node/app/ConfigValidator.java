@@ -1,6 +1,9 @@
 package turtlelab.node.app;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 import turtlelab.node.app.flags.ConfigException;
@@ -17,7 +20,7 @@ final class ConfigValidator {
 
     private ConfigValidator() {}
 
-    static void check(FlagSettings settings) throws ConfigException {
+    static void check(FlagSettings settings, Path data) throws ConfigException {
         bindable(settings, "listen-peer-urls");
         bindable(settings, "listen-client-urls");
         withHost(settings, "initial-advertise-peer-urls");
@@ -30,9 +33,13 @@ final class ConfigValidator {
 
         settings.refuseUnsupported();
         notEmpty(settings);
-        peerUrlsAdvertised(settings);
+        if (!hasMember(data)) {
+            peerUrlsAdvertised(settings);
+        }
         wildcardClientAdvertised(settings);
-        oneOf(settings, "log-level", LEVELS);
+        if (!LEVELS.contains(settings.text("log-level").toLowerCase(Locale.ROOT))) {
+            oneOf(settings, "log-level", LEVELS);
+        }
         oneOf(settings, "log-format", Set.of("", "json", "console"));
         oneOf(settings, "reported-version", Set.of(ServerInfo.REFERENCE_VERSION, "3.4.23"));
         bindable(settings, "listen-client-http-urls");
@@ -42,6 +49,13 @@ final class ConfigValidator {
             throw ConfigException.verifying(
                     "--self-signed-cert-validity: use 1 to " + MAX_VALIDITY_YEARS);
         }
+    }
+
+    /** A member with data has its peer URLs in the cluster, and ignores the flag. */
+    private static boolean hasMember(Path data) {
+        return Stream.of("member/identity", "member/snap/db")
+                .map(data::resolve)
+                .anyMatch(Files::exists);
     }
 
     private static void v2Deprecation(FlagSettings settings) throws ConfigException {

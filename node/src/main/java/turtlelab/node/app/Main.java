@@ -3,6 +3,7 @@ package turtlelab.node.app;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import turtlelab.common.base.UserLocale;
 import turtlelab.common.discovery.dns.NameServerOverride;
 import turtlelab.common.tls.JsseSettings;
 import turtlelab.node.app.auto.MgmtEnvironment;
@@ -24,6 +25,12 @@ public final class Main {
 
     /** Does not return while the node runs. */
     public static void main(String[] args) {
+        UserLocale.findUndecoded(args)
+                .ifPresent(
+                        it -> {
+                            System.err.println("turtled: " + it);
+                            System.exit(1);
+                        });
         NameServerOverride.disableCache();
         JsseSettings.apply();
         System.exit(run(List.of(args)));

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import turtlelab.node.app.join.LearnerPromoter;
 import turtlelab.node.app.maintenance.MaintenanceTasks;
+import turtlelab.node.app.snapshot.EtcdDataDirImporter;
 import turtlelab.node.base.Closer;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.wal.WalMetrics;
@@ -62,6 +63,7 @@ public final class Node implements AutoCloseable {
         try (var opening = new Closer()) {
             var shutdown = new ShutdownCause(config.directories().data(), time);
             var factory = NodeFactory.of(config, time, shutdown);
+            new EtcdDataDirImporter(config.directories().data(), config.directories().wal()).run();
             var data = opening.add(DataDir.open(config.directories().data()));
             var calls = factory.peerCalls();
             var identity =

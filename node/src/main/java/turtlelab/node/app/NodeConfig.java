@@ -92,7 +92,7 @@ public record NodeConfig(
     private static NodeConfig read(FlagSettings given) throws ConfigException {
         var host = AutoFlags.read(given);
         var settings = host.isPresent() ? AutoFlags.toEtcdSettings(given, host.get()) : given;
-        ConfigValidator.check(settings);
+        ConfigValidator.check(settings, directories(settings).data());
         var name = settings.text("name");
         var discovery = DiscoveryFlags.read(settings);
         var list =

@@ -8,10 +8,13 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import turtlelab.node.base.DirectoryLock;
 
 /** A node's data directory. It is accessible only to its owner, and locked while open. */
 public final class DataDir implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(DataDir.class);
     private static final Set<PosixFilePermission> OWNER_ONLY =
             PosixFilePermissions.fromString("rwx------");
     private static final String NOT_FOR_ETCD =
@@ -67,13 +70,8 @@ public final class DataDir implements AutoCloseable {
 
     /** Rejects a data dir of etcd, before anything in it is changed. */
     private static void rejectEtcdDataDir(Path path, Path member) throws UnusableException {
-        var database = member.resolve("snap").resolve("db");
-        if (Files.exists(database) && !Files.exists(member.resolve("state.mv"))) {
-            throw new UnusableException(
-                    ("%s is the data dir of etcd itself: stop that etcd, and bring its data over"
-                                    + " with `turtled snapshot restore %s --skip-hash-check"
-                                    + " --data-dir NEW`")
-                            .formatted(path, database));
+        if (Files.exists(member.resolve("snap/db")) && !Files.exists(member.resolve("state.mv"))) {
+            throw new UnusableException(path + " is the data dir of etcd itself: name another one");
         }
     }
 
@@ -117,9 +115,26 @@ public final class DataDir implements AutoCloseable {
     /** Stores the identity unless it is there already, and marks the directory as turtled's. */
     public void adopt(NodeIdentity identity) throws IOException {
         if (identity().equals(Optional.of(identity))) {
+            warnOfChangedSnap();
             keepEtcdOut(member());
         } else {
             writeIdentity(identity);
+        }
+    }
+
+    /**
+     * Runbooks for etcd move or fill this folder. Versions without the marker had no last segment.
+     */
+    private void warnOfChangedSnap() {
+        var snap = member().resolve("snap");
+        if (Files.isDirectory(snap)
+                || (Files.notExists(snap) && Files.exists(member().resolve("last-segment")))) {
+            LOG.warn(
+                    "{} was {}, which has no effect: turtled keeps its data in state.mv. To purge"
+                            + " or restore this member, replace all of {}",
+                    snap,
+                    Files.exists(snap) ? "replaced" : "moved away",
+                    member());
         }
     }
 }

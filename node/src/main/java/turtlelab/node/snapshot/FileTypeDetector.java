@@ -17,6 +17,9 @@ final class FileTypeDetector {
             List.of(
                     new Signature("\\z", "it is empty"),
                     new Signature(
+                            "H:2,",
+                            "it is the state file of a turtled: name the data dir that holds it"),
+                    new Signature(
                             "Salted__|U2FsdGVkX1|age-encryption\\.org/|-----BEGIN (AGE|PGP)"
                                     + "|\\x8c\\x0d\\x04|\\x85..\\x03|\\x84.\\x03",
                             "it is encrypted: decrypt it first"),

@@ -90,8 +90,8 @@ public final class SnapshotFile implements Closeable {
         if (Files.isDirectory(path)) {
             throw new InvalidSnapshotException(
                     path
-                            + " is a folder: name a snapshot, or the member/snap/db of a stopped"
-                            + " etcd");
+                            + " is a folder: name a snapshot, the member/snap/db of a stopped"
+                            + " etcd, or the data dir of a stopped turtled");
         }
         try {
             return FileChannel.open(path);

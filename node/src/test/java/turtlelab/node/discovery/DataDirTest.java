@@ -29,10 +29,9 @@ final class DataDirTest {
     @Test
     void anEtcdDataDirIsRejectedAndLeftUnchanged() throws IOException {
         var snap = Files.createDirectories(directory.resolve("member/snap"));
-        var database = Files.createFile(snap.resolve("db"));
+        Files.createFile(snap.resolve("db"));
 
-        assertThatThrownBy(() -> DataDir.open(directory))
-                .hasMessageContainingAll("data dir of etcd", "snapshot restore " + database);
+        assertThatThrownBy(() -> DataDir.open(directory)).hasMessageContaining("data dir of etcd");
 
         assertThat(directory.resolve("member").toFile().list()).containsExactly("snap");
     }

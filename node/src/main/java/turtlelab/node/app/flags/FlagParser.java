@@ -37,7 +37,12 @@ public final class FlagParser {
             // Every step takes one flag.
         }
         if (!parser.help && !parser.args.isEmpty()) {
-            throw ConfigException.verifying("'" + parser.args.peek() + "' is not a valid flag");
+            var word = parser.args.peek();
+            var hint =
+                    "run".equals(word)
+                            ? " (turtled has only mgmt's cluster: leave out `run` and --file)"
+                            : "";
+            throw ConfigException.verifying("'" + word + "' is not a valid flag" + hint);
         }
         return new CommandLine(parser.values, parser.help);
     }

@@ -155,7 +155,7 @@ public final class FlagSettings {
     }
 
     public long number(String name) {
-        return Long.parseLong(text(name));
+        return FlagValidator.number(text(name)).orElseThrow();
     }
 
     public Duration millis(String name) {

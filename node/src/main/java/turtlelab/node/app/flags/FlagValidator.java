@@ -2,6 +2,7 @@ package turtlelab.node.app.flags;
 
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import turtlelab.common.flags.FlagKind;
@@ -23,8 +24,9 @@ final class FlagValidator {
         return switch (kind) {
             case TEXT, LIST -> Optional.empty();
             case BOOL -> unless(GoText.parseBool(value).isPresent(), "parse error");
-            case UINT -> unless(value.matches("[0-9]{1,18}"), "parse error");
-            case INT -> unless(value.matches("[+-]?[0-9]{1,18}"), "parse error");
+            case UINT ->
+                    unless(!value.matches("[+-].*") && number(value).isPresent(), "parse error");
+            case INT -> unless(number(value).isPresent(), "parse error");
             case DURATION -> unless(GoDuration.parse(value).isPresent(), "parse error");
             case URLS -> urlError(value, UrlSet::parse);
             case CLIENT_URLS -> urlError(value, UrlSet::forClients);
@@ -37,6 +39,14 @@ final class FlagValidator {
             case FALLBACK -> oneOf(value, "exit", "proxy");
             case PROXY -> oneOf(value, "off", "readonly", "on");
         };
+    }
+
+    /** Go's syntax; a number such as 09, which is not octal, is read as decimal. */
+    static OptionalLong number(String value) {
+        var number = GoText.parseInt(value);
+        return number.isEmpty() && value.matches("[+-]?[0-9]{1,18}")
+                ? OptionalLong.of(Long.parseLong(value))
+                : number;
     }
 
     private static Optional<String> urlError(String value, Consumer<String> parser) {

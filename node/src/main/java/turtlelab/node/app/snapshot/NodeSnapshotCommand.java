@@ -29,7 +29,7 @@ public final class NodeSnapshotCommand {
               turtled snapshot restore FILE [flags]
 
             FILE is a snapshot of turtled or of etcd 3.4 to 3.7, or the member/snap/db of a stopped
-            etcd.
+            etcd, or the data dir of a stopped turtled.
 
             status prints what the file holds, as one line of JSON. restore makes the data dir of
             one member of a new cluster out of it; run it once for each member of the list, with
@@ -88,7 +88,8 @@ public final class NodeSnapshotCommand {
     }
 
     private void status(Path path) throws IOException {
-        try (var file = SnapshotFile.open(path, ChecksumPolicy.IF_PRESENT)) {
+        try (var source = SnapshotSource.of(path);
+                var file = SnapshotFile.open(source.file(), ChecksumPolicy.IF_PRESENT)) {
             var found = file.summary();
             out.println(
                     "{\"hash\":%d,\"revision\":%d,\"totalKey\":%d,\"totalSize\":%d}"
@@ -97,6 +98,7 @@ public final class NodeSnapshotCommand {
                                     found.revision(),
                                     found.entries(),
                                     found.bytes()));
+            warn(source.warnings());
             warn(file.warnings());
         }
     }
@@ -104,7 +106,8 @@ public final class NodeSnapshotCommand {
     /** The file may be larger than the heap, so its keys go into a temporary state file. */
     private void hash(Path path, long revision) throws IOException {
         var folder = Files.createTempDirectory("turtled-hashkv");
-        try (var file = SnapshotFile.open(path, ChecksumPolicy.IF_PRESENT);
+        try (var source = SnapshotSource.of(path);
+                var file = SnapshotFile.open(source.file(), ChecksumPolicy.IF_PRESENT);
                 var storage = Storage.open(folder.resolve("state.mv"))) {
             file.read(new StateRestorer(storage));
             switch (KvStore.open(storage).view().etcdHash(revision, EtcdHash::update)) {

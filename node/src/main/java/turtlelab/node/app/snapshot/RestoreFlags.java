@@ -5,24 +5,25 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import turtlelab.common.text.GoText;
 import turtlelab.node.base.UrlSet;
 import turtlelab.node.discovery.BootstrapFlags;
 
 /**
  * The flags of {@code snapshot restore}: etcdctl's with its defaults, and two more from etcdutl
  * 3.5.
- *
- * @param skippedRevisions added to the snapshot's latest revision
- * @param markCompacted whether all revisions up to there are marked as compacted
  */
 record RestoreFlags(
         BootstrapFlags bootstrap,
         Path dataDir,
         Path walDir,
         boolean skipHashCheck,
-        long skippedRevisions,
-        boolean markCompacted) {
+        SnapshotRestorer.Bump bump) {
+    /** The index has 39 bits for a revision, and the cluster needs room after the bump. */
+    private static final long MAX_BUMP = 500_000_000_000L;
+
     private static final String URL = "http://localhost:2380";
     private static final Map<String, String> DEFAULTS =
             Map.of(
@@ -72,8 +73,9 @@ record RestoreFlags(
                 dataDir,
                 wal.isEmpty() ? dataDir.resolve("member").resolve("wal") : Path.of(wal),
                 bool(values, "skip-hash-check"),
-                revisions(values.getOrDefault("bump-revision", "")),
-                bool(values, "mark-compacted"));
+                new SnapshotRestorer.Bump(
+                        revisions(values.getOrDefault("bump-revision", "")),
+                        bool(values, "mark-compacted")));
     }
 
     private static void parseFlag(String arg, Iterator<String> rest, Map<String, String> values) {
@@ -96,18 +98,29 @@ record RestoreFlags(
         }
     }
 
+    /** A warning about flags that etcd refuses. */
+    Optional<String> warning() {
+        if ((bump.revisions() > 0) == bump.marksCompacted()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "etcd needs --bump-revision and --mark-compacted together: "
+                        + (bump.marksCompacted()
+                                ? "without a bump, clients may see a revision twice"
+                                : "without the mark, watchers keep their stale caches"));
+    }
+
     private static boolean bool(Map<String, String> values, String name) {
-        return switch (values.getOrDefault(name, "")) {
-            case "true" -> true;
-            case "false" -> false;
-            default -> throw new IllegalArgumentException("--" + name + " is true or false");
-        };
+        return GoText.parseBool(values.getOrDefault(name, ""))
+                .orElseThrow(() -> new IllegalArgumentException("--" + name + " is true or false"));
     }
 
     private static long revisions(String text) {
-        if (!text.matches("\\d{1,11}")) {
-            throw new IllegalArgumentException("--bump-revision must be a number of revisions");
+        long revisions = GoText.parseInt(text).orElse(-1);
+        if (revisions < 0 || revisions > MAX_BUMP) {
+            throw new IllegalArgumentException(
+                    "--bump-revision must be a number of revisions, at most " + MAX_BUMP);
         }
-        return Long.parseLong(text);
+        return revisions;
     }
 }

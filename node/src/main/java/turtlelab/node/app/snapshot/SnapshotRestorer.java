@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -37,12 +38,20 @@ import turtlelab.node.storage.Storage;
  */
 final class SnapshotRestorer {
     private static final long FIRST_TERM = 1;
+    private static final String PART = ".part-";
 
     private final RestoreFlags flags;
 
     SnapshotRestorer(RestoreFlags flags) {
         this.flags = flags;
     }
+
+    /**
+     * A change of the snapshot's revision.
+     *
+     * @param marksCompacted whether all revisions up to the new one are compacted
+     */
+    record Bump(long revisions, boolean marksCompacted) {}
 
     /** The member's identity, its initial revision, and warnings for the user. */
     record Restored(NodeIdentity identity, long revision, List<String> warnings) {}
@@ -54,31 +63,64 @@ final class SnapshotRestorer {
      */
     Restored from(Path snapshot) throws IOException {
         var target = flags.dataDir();
-        if (Files.exists(target)) {
-            throw new IOException("data-dir \"" + target + "\" exists");
+        if (Files.exists(target) && !isEmpty(target)) {
+            throw new IOException("data-dir \"" + target + "\" exists, and is not empty");
         }
         if (Files.exists(flags.walDir())) {
             throw new IOException("wal-dir \"" + flags.walDir() + "\" exists");
         }
         var identity = identity();
         var checksum = flags.skipHashCheck() ? ChecksumPolicy.IGNORED : ChecksumPolicy.REQUIRED;
-        try (var file = SnapshotFile.open(snapshot, checksum)) {
-            return new Restored(identity, make(target, file, identity), file.warnings());
+        try (var source = SnapshotSource.of(snapshot);
+                var file = SnapshotFile.open(source.file(), checksum)) {
+            var warnings = new ArrayList<>(source.warnings());
+            warnings.addAll(file.warnings());
+            flags.warning().ifPresent(warnings::add);
+            return new Restored(identity, make(target, file, identity), warnings);
         }
     }
 
-    /** Builds it under a unique temporary name, so that no existing folder has to be removed. */
+    /** What an interrupted restore has left does not count. */
+    private static boolean isEmpty(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return false;
+        }
+        try (var files = Files.list(folder)) {
+            return files.allMatch(it -> String.valueOf(it.getFileName()).startsWith(PART));
+        }
+    }
+
+    /**
+     * Builds it under a unique temporary name. An existing directory stays: it may be a mount
+     * point.
+     */
     private long make(Path target, SnapshotFile file, NodeIdentity identity) throws IOException {
-        var parent = Objects.requireNonNull(target.toAbsolutePath().getParent());
+        boolean exists = Files.exists(target);
+        var parent = exists ? target : Objects.requireNonNull(target.toAbsolutePath().getParent());
         Files.createDirectories(parent);
-        var tempDir = Files.createTempDirectory(parent, target.getFileName() + ".part-");
+        var tempDir =
+                Files.createTempDirectory(parent, exists ? PART : target.getFileName() + PART);
         try {
-            var revision = fill(tempDir, file, identity);
-            Files.move(tempDir, target, StandardCopyOption.ATOMIC_MOVE);
+            var revision = fill(tempDir, walIn(tempDir), file, identity, flags.bump());
+            if (exists) {
+                moveContent(tempDir, target);
+            } else {
+                Files.move(tempDir, target, StandardCopyOption.ATOMIC_MOVE);
+            }
             sync(parent);
             return revision;
         } finally {
             remove(tempDir);
+        }
+    }
+
+    /** Moves {@code member} last, since a node takes that for a complete directory. */
+    private static void moveContent(Path from, Path to) throws IOException {
+        try (var files = Files.list(from)) {
+            for (var file :
+                    files.sorted(Comparator.comparing(it -> it.endsWith("member"))).toList()) {
+                Files.move(file, to.resolve(file.getFileName()), StandardCopyOption.ATOMIC_MOVE);
+            }
         }
     }
 
@@ -97,7 +139,8 @@ final class SnapshotRestorer {
      * The log starts after the state, as if truncated there: the snapshot's data is in no entry, so
      * a member that joins later must get a snapshot.
      */
-    private long fill(Path tempDir, SnapshotFile file, NodeIdentity identity) throws IOException {
+    static long fill(Path tempDir, Path wal, SnapshotFile file, NodeIdentity identity, Bump bump)
+            throws IOException {
         try (var data = DataDir.open(tempDir)) {
             var members = members(identity.initialMembers());
             var begin = new LogPosition(identity.initialMembers().size(), FIRST_TERM);
@@ -110,11 +153,9 @@ final class SnapshotRestorer {
                 try (var disk = new BackgroundSync(storage::liveBytes, storage::sync)) {
                     SnapshotReadAhead.run(file::read, stateRestorer, disk::syncIfDue);
                 }
-                revision =
-                        stateRestorer.finish(
-                                metadata, flags.skippedRevisions(), flags.markCompacted());
+                revision = stateRestorer.finish(metadata, bump.revisions(), bump.marksCompacted());
             }
-            try (var log = new Wal(FileLogDirectory.open(walIn(tempDir)), Wal.SEGMENT_BYTES)) {
+            try (var log = new Wal(FileLogDirectory.open(wal), Wal.SEGMENT_BYTES)) {
                 log.restart(begin, new HardState(FIRST_TERM, MemberId.NONE, begin.index()));
             }
             data.writeIdentity(identity);
@@ -138,7 +179,7 @@ final class SnapshotRestorer {
         return membership;
     }
 
-    private static void sync(Path folder) throws IOException {
+    static void sync(Path folder) throws IOException {
         try (var channel = FileChannel.open(folder, StandardOpenOption.READ)) {
             channel.force(true);
         }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -185,11 +186,49 @@ class SnapshotTest {
     }
 
     @Test
-    void whatIsThereIsNeverWrittenOver() throws IOException {
-        Files.createDirectory(target());
+    void anEmptyDirectoryIsFilledInPlaceAndAnyOtherRefused() throws IOException {
+        var inode =
+                Files.readAttributes(Files.createDirectory(target()), BasicFileAttributes.class)
+                        .fileKey();
+
+        assertThat(run("restore", file().toString(), "--data-dir=" + target())).isZero();
+
+        assertThat(Files.readAttributes(target(), BasicFileAttributes.class).fileKey())
+                .isEqualTo(inode);
         assertThat(run("restore", file().toString(), "--data-dir=" + target())).isOne();
         assertThat(text(err)).contains("data-dir \"" + target() + "\" exists");
-        assertThat(target().toFile().list()).isEmpty();
+        assertThat(target().toFile().list()).containsExactly("member");
+    }
+
+    @Test
+    void aBumpWithoutTheMarkGetsAWarning() {
+        assertThat(
+                        run(
+                                "restore",
+                                file().toString(),
+                                "--data-dir=" + target(),
+                                "--bump-revision=100_000_000_000",
+                                "--skip-hash-check=True"))
+                .isZero();
+
+        assertThat(text(err))
+                .contains("Warning: etcd needs --bump-revision and --mark-compacted together");
+    }
+
+    @Test
+    void aStoppedMembersDirectoryIsASnapshotByEachOfItsNames() throws IOException {
+        run("restore", file().toString(), "--data-dir=" + target());
+
+        for (var name : List.of("", "member", "member/snap/db", "member/state.mv")) {
+            out.reset();
+            assertThat(run("status", target().resolve(name).toString())).as(text(err)).isZero();
+            assertThat(text(out)).contains("\"revision\":" + (KEYS + 1));
+        }
+        assertThat(text(err)).doesNotContain("Warning");
+        try (var _ = DataDir.open(target())) {
+            assertThat(run("status", target().toString())).isOne();
+            assertThat(text(err)).contains("stop it, or use `etcdctl snapshot save`");
+        }
     }
 
     @Test
