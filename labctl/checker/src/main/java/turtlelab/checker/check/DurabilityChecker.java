@@ -28,6 +28,8 @@ final class DurabilityChecker {
     private final ViolationCollector collector = new ViolationCollector(Guarantee.WRITES);
     private final Map<OpRequest.Write, Queue<Unacknowledged>> unacknowledged = new HashMap<>();
     private final RevisionModel model;
+    private long rewrittenAt;
+    private int rewriteLine;
 
     private record Unacknowledged(HistoryLine.Operation operation, int line) {}
 
@@ -39,6 +41,7 @@ final class DurabilityChecker {
     }
 
     void accept(HistoryLine.Operation operation, int line) {
+        checkRewrite(operation, line);
         var reply = operation.reply();
         if (reply.wrote() && reply.revision() <= model.lastRevision()) {
             claim(operation.request(), reply.revision(), line);
@@ -49,6 +52,26 @@ final class DurabilityChecker {
                             .computeIfAbsent(write, _ -> new PriorityQueue<>(1, BY_START))
                             .add(new Unacknowledged(operation, line));
                 }
+            }
+        }
+    }
+
+    /** The last key is outside the model. It has one client, whose lines are in order. */
+    private void checkRewrite(HistoryLine.Operation operation, int line) {
+        var reply = operation.reply();
+        var verb = operation.request().verb();
+        if (reply.succeeded() && verb == OpRequest.Type.REWRITE) {
+            rewrittenAt = reply.revision();
+            rewriteLine = line;
+        } else if (reply.succeeded() && verb == OpRequest.Type.READ_REWRITTEN && rewrittenAt > 0) {
+            collector.countCase();
+            if (reply.seen().stream().noneMatch(it -> it.revision() >= rewrittenAt)) {
+                collector.violation(
+                        AnomalyKind.LOST_WRITE,
+                        "A write is lost: the last key was put at revision %d, but a later read lacks that."
+                                .formatted(rewrittenAt),
+                        rewriteLine,
+                        line);
             }
         }
     }

@@ -20,6 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import turtlelab.api.CompactionRequest;
 import turtlelab.api.DefragmentRequest;
+import turtlelab.api.DeleteRangeRequest;
 import turtlelab.api.HashKVRequest;
 import turtlelab.api.KVGrpc;
 import turtlelab.api.LeaseGrantRequest;
@@ -29,6 +30,7 @@ import turtlelab.api.LeaseRevokeRequest;
 import turtlelab.api.LockGrpc;
 import turtlelab.api.LockRequest;
 import turtlelab.api.MaintenanceGrpc;
+import turtlelab.api.RangeRequest;
 import turtlelab.api.ResponseHeader;
 import turtlelab.api.StatusRequest;
 import turtlelab.api.StatusResponse;
@@ -131,6 +133,17 @@ public final class GrpcCheckClient implements CheckClient {
             }
             case LOCK -> lock(request);
             case COMPACT -> compact(request.revision());
+            case REWRITE -> at(call(KVGrpc.getTxnMethod(), prefix.rewrite()).getHeader(), false);
+            case READ_REWRITTEN -> readRewritten();
+            case DELETE_REWRITTEN ->
+                    at(
+                            call(
+                                            KVGrpc.getDeleteRangeMethod(),
+                                            DeleteRangeRequest.newBuilder()
+                                                    .setKey(prefix.lastKey())
+                                                    .build())
+                                    .getHeader(),
+                            false);
             case DEFRAGMENT -> defragment();
         };
     }
@@ -158,6 +171,17 @@ public final class GrpcCheckClient implements CheckClient {
         var found =
                 call(KVGrpc.getRangeMethod(), prefix.range(request.reads().getFirst(), request));
         return OpReply.at(found.getHeader().getRevision(), false, prefix.pairs(found));
+    }
+
+    private OpReply readRewritten() {
+        var found =
+                call(
+                        KVGrpc.getRangeMethod(),
+                        RangeRequest.newBuilder().setKey(prefix.lastKey()).build());
+        var seen =
+                found.getKvsList().stream()
+                        .map(it -> new OpReply.Pair("the last key", "", it.getModRevision()));
+        return OpReply.at(found.getHeader().getRevision(), false, seen.toList());
     }
 
     private OpReply txn(OpRequest request) {

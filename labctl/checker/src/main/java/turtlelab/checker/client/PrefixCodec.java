@@ -68,6 +68,22 @@ record PrefixCodec(String text) {
         return txn.build();
     }
 
+    /** A key after all that are text, so that a deletion from it on reaches no user's key. */
+    ByteString lastKey() {
+        return ByteString.fromHex("ffffffffffffffff").concat(key(""));
+    }
+
+    /** etcd refuses a put into a deleted range, unless that range has no end. */
+    TxnRequest rewrite() {
+        var txn = TxnRequest.newBuilder();
+        txn.addSuccessBuilder()
+                .getRequestDeleteRangeBuilder()
+                .setKey(lastKey())
+                .setRangeEnd(ByteString.fromHex("00"));
+        txn.addSuccessBuilder().getRequestPutBuilder().setKey(lastKey());
+        return txn.build();
+    }
+
     WatchRequest watch(String key, long revision) {
         var watch = WatchRequest.newBuilder();
         watch.getCreateRequestBuilder()

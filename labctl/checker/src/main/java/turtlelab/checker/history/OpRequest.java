@@ -38,7 +38,13 @@ public record OpRequest(
         REVOKE,
         LOCK,
         COMPACT,
-        DEFRAGMENT
+        DEFRAGMENT,
+        /** Deletes all keys from the last one on, and puts that again, in one transaction. */
+        REWRITE,
+        /** Reads that key. */
+        READ_REWRITTEN,
+        /** Deletes it after the recording. */
+        DELETE_REWRITTEN
     }
 
     /** A comparison of a key's mod revision; 0 means that the key does not exist. */
@@ -109,6 +115,11 @@ public record OpRequest(
         return of(Type.DEFRAGMENT, List.of(), List.of(), 0);
     }
 
+    /** A request about the last key. */
+    public static OpRequest ofLastKey(Type type) {
+        return of(type, List.of(), List.of(), 0);
+    }
+
     public OpRequest atRevision(long other) {
         return new OpRequest(verb, guards, reads, writes, lease, ttl, other, lock);
     }
@@ -145,6 +156,9 @@ public record OpRequest(
                     case GET, SERIALIZABLE, PUT, DELETE -> String.join(", ", parts);
                     case TXN -> "txn " + String.join(", ", parts);
                     case COMPACT -> "compact at revision " + revision;
+                    case REWRITE -> "txn delete from the last key on, put the last key";
+                    case READ_REWRITTEN -> "get the last key";
+                    case DELETE_REWRITTEN -> "delete the last key";
                     case LOCK -> "acquire " + lockName();
                     case GRANT, KEEPALIVE, REVOKE, DEFRAGMENT ->
                             verb.name().toLowerCase(Locale.ROOT);

@@ -36,6 +36,7 @@ public final class HistoryRecorder implements AutoCloseable {
     private final WorkloadThreads observers = new WorkloadThreads();
     private final List<WatchRecorder> watchers = new ArrayList<>();
     private String abortReason = "";
+    private boolean rewrites;
 
     /** Thrown before anything is written; the message gives the cause and the fix. */
     public static final class StartException extends Exception {
@@ -67,6 +68,7 @@ public final class HistoryRecorder implements AutoCloseable {
                 InParallel.map(
                         members, it -> it.name() + " reports " + it.version().orElse("none"));
         sink.begin(plan.firstLine(members.stream().map(CheckClient::name).toList(), versions));
+        rewrites = plan.workloads().contains(Workload.REWRITE);
         var known = new KnownRevisions(revision);
         var random = new SplittableRandom(plan.origin().seed());
         for (var member : members) {
@@ -76,6 +78,9 @@ public final class HistoryRecorder implements AutoCloseable {
             observers.start("role", watcher::pollRole);
             var next = members.get((members.indexOf(member) + 1) % members.size());
             for (var workloads : workloadsByClient(plan)) {
+                if (workloads.contains(Workload.REWRITE) && !member.equals(members.getFirst())) {
+                    continue; // one client, so that a crash takes one member
+                }
                 var client = new RecordingClient(member, sink, random.split());
                 var neighbour = new RecordingClient(next, sink, new SplittableRandom(0));
                 startClient(new OperationGenerator(client, neighbour, known), workloads, plan);
@@ -205,6 +210,10 @@ public final class HistoryRecorder implements AutoCloseable {
         boolean isClean = watchers.isEmpty(); // never started, so existing keys are not ours
         for (var member : members) {
             isClean = isClean || member.send(OpRequest.delete(ALL)).succeeded();
+            rewrites =
+                    rewrites
+                            && !member.send(OpRequest.ofLastKey(OpRequest.Type.DELETE_REWRITTEN))
+                                    .succeeded();
             member.close();
         }
     }

@@ -41,6 +41,7 @@ record OperationGenerator(
             case COMPACTION -> past.compact();
             case DEFRAGMENTATION -> past.defragment();
             case OLD_TXN -> past.readAndWrite(key);
+            case REWRITE -> past.rewrite(key);
             case MANY_LEASES -> new ManyLeasesGenerator(client, neighbour).runOnce();
             case ALL -> throw new IllegalArgumentException("the workloads are not expanded");
         }

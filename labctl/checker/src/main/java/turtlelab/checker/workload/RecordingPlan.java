@@ -42,7 +42,11 @@ public record RecordingPlan(
 
     /** Requests that may corrupt a member come last, so that the rest is checked without that. */
     Duration startOf(Workload workload) {
-        return workload == Workload.OLD_TXN ? length.multipliedBy(2).dividedBy(3) : Duration.ZERO;
+        return switch (workload) {
+            case OLD_TXN -> length.multipliedBy(2).dividedBy(3);
+            case REWRITE -> length.dividedBy(2);
+            default -> Duration.ZERO;
+        };
     }
 
     HistoryLine.Begin firstLine(List<String> members, List<String> versions) {

@@ -50,6 +50,21 @@ record RevisionGenerator(RecordingClient client, KnownRevisions revisions) {
         }
     }
 
+    /** Compacts at the revision of a rewrite, once a later write shows that the history has it. */
+    void rewrite(String key) throws InterruptedException {
+        var rewritten = client.send(OpRequest.ofLastKey(OpRequest.Type.REWRITE));
+        client.send(OpRequest.put(key, client.newValue(), 0));
+        client.pause(INTERVAL.dividedBy(4));
+        if (rewritten.succeeded()
+                && revisions.delivered() > rewritten.revision()
+                && client.send(OpRequest.compact(rewritten.revision())).succeeded()) {
+            revisions.noteCompacted(rewritten.revision());
+            client.pause(INTERVAL); // etcd's readers see the compaction after its next commit
+        }
+        client.send(OpRequest.ofLastKey(OpRequest.Type.READ_REWRITTEN));
+        client.pause(MAINTENANCE_INTERVAL);
+    }
+
     void defragment() throws InterruptedException {
         client.pause(MAINTENANCE_INTERVAL);
         if (client.pick(10) == 0) {

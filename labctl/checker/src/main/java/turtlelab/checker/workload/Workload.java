@@ -41,6 +41,8 @@ public enum Workload {
     OLD_TXN,
     /** A hundred leases that are kept alive on one stream, then revoked at another member. */
     MANY_LEASES,
+    /** Transactions that delete a range and put a key into it, then a compaction there. */
+    REWRITE,
     /** All of the above. */
     ALL;
 
@@ -58,7 +60,7 @@ public enum Workload {
 
     /** Whether it affects other users: it drops their history, blocks or may corrupt a member. */
     public boolean isDestructive() {
-        return this == COMPACTION || this == DEFRAGMENTATION || this == OLD_TXN;
+        return this == COMPACTION || this == DEFRAGMENTATION || this == OLD_TXN || this == REWRITE;
     }
 
     /** Whether it never waits; the others need dedicated clients. */

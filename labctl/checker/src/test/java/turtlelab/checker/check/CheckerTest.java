@@ -229,4 +229,23 @@ class CheckerTest {
         history.then(at -> new HistoryLine.End(at, "a does not start"));
         assertThat(history.verdict().validity()).isEqualTo(Validity.UNPROVED);
     }
+
+    @Test
+    void theLastKeyMustOutliveItsRewrite() {
+        var read = OpRequest.ofLastKey(OpRequest.Type.READ_REWRITTEN);
+        history.operation(OpRequest.ofLastKey(OpRequest.Type.REWRITE), nothing(3))
+                .put(4, "k", "two");
+
+        assertThat(
+                        history.operation(
+                                        read,
+                                        OpReply.at(
+                                                4,
+                                                false,
+                                                List.of(new OpReply.Pair("the last key", "", 3))))
+                                .violated())
+                .isEmpty();
+        assertThat(history.operation(read, nothing(4)).violated())
+                .containsExactly(Guarantee.WRITES);
+    }
 }
