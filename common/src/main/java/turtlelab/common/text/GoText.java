@@ -2,8 +2,15 @@ package turtlelab.common.text;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.base.Utf8;
+import java.io.ByteArrayOutputStream;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.PrimitiveIterator.OfInt;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /** Go-compatible quoting and parsing. */
 public final class GoText {
@@ -18,6 +25,13 @@ public final class GoText {
     private static final int DELETE = 0x7f;
     private static final int LINE_SEPARATOR = 0x2028;
     private static final int PARAGRAPH_SEPARATOR = 0x2029;
+
+    private static final Pattern INTEGER =
+            Pattern.compile("([+-]?)(?:(0[xbo]?)_?)?([0-9a-f]++(?:_[0-9a-f]++)*+)");
+
+    private static final Pattern LITERAL_PART =
+            Pattern.compile(
+                    "(?s)[^\\\\]++|\\\\(x\\p{XDigit}{2}|u\\p{XDigit}{4}|[0-3][0-7]{2}|\\p{ASCII})?");
 
     private GoText() {}
 
@@ -97,25 +111,30 @@ public final class GoText {
      * Unescapes a Go string literal.
      *
      * @param inner the text between the quotes
+     * @throws IllegalArgumentException if the bytes are not UTF-8
      */
     public static String unquoted(String inner) {
-        var text = new StringBuilder();
-        for (int i = 0; i < inner.length(); i++) {
-            char sign = inner.charAt(i);
-            if (sign != '\\' || i + 1 == inner.length()) {
-                text.append(sign);
-                continue;
-            }
-            char escaped = inner.charAt(++i);
-            int digits = escaped == 'x' ? 2 : escaped == 'u' ? 4 : 0;
-            if (digits > 0 && i + digits < inner.length()) {
-                text.appendCodePoint(Integer.parseInt(inner.substring(i + 1, i + 1 + digits), HEX));
-                i += digits;
+        var bytes = new ByteArrayOutputStream();
+        for (var part : LITERAL_PART.matcher(inner).results().map(MatchResult::group).toList()) {
+            if (!part.startsWith("\\") || part.length() == 1) {
+                bytes.writeBytes(part.getBytes(UTF_8));
+            } else if (part.length() == 2) {
+                bytes.writeBytes(String.valueOf(control(part.charAt(1))).getBytes(UTF_8));
+            } else if (part.charAt(1) == 'u') {
+                bytes.writeBytes(
+                        Character.toString(Integer.parseInt(part.substring(2), HEX))
+                                .getBytes(UTF_8));
             } else {
-                text.append(control(escaped));
+                bytes.write(
+                        part.charAt(1) == 'x'
+                                ? Integer.parseInt(part.substring(2), HEX)
+                                : Integer.parseInt(part.substring(1), 8));
             }
         }
-        return text.toString();
+        if (!Utf8.isWellFormed(bytes.toByteArray())) {
+            throw new IllegalArgumentException("the bytes of \"" + inner + "\" are not UTF-8");
+        }
+        return bytes.toString(UTF_8);
     }
 
     private static char control(char letter) {
@@ -138,5 +157,26 @@ public final class GoText {
             case "0", "f", "F", "false", "False", "FALSE" -> Optional.of(false);
             default -> Optional.empty();
         };
+    }
+
+    /** Parses an integer as Go's flags do: with a sign, a base prefix or underscores. */
+    public static OptionalLong parseInt(String text) {
+        var parts = INTEGER.matcher(text.toLowerCase(Locale.ROOT));
+        if (!parts.matches()) {
+            return OptionalLong.empty();
+        }
+        int radix =
+                switch (Objects.requireNonNullElse(parts.group(2), "")) {
+                    case "0x" -> HEX;
+                    case "0b" -> 2;
+                    case "0o", "0" -> 8;
+                    default -> 10;
+                };
+        try {
+            return OptionalLong.of(
+                    Long.parseLong(parts.group(1) + parts.group(3).replace("_", ""), radix));
+        } catch (NumberFormatException _) {
+            return OptionalLong.empty();
+        }
     }
 }

@@ -1,5 +1,6 @@
 package turtlelab.features.etcdctl;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -9,20 +10,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.fixture.LongTags;
 import turtlelab.common.fixture.NeedsEtcd;
+import turtlelab.common.fixture.RealComponents;
 import turtlelab.common.fixture.SingleMember;
 import turtlelab.etcdctl.EtcdctlResult;
 
 /**
- * A differential test that runs {@code differential.txt} with Debian's etcdctl and ours, each
- * against a fresh etcd and a fresh turtled. Stdout, stderr and exit code must be equal for all four
- * pairs. {@code differential.said} holds the upstream output; {@code -Detcdctl.record=true}
- * regenerates it with this host's programs.
+ * A differential test of stdout, stderr and exit code over the command lines in {@code
+ * differential.txt} and {@code differential-3.5.txt}. {@code differential.said} holds what etcdctl
+ * 3.5.30 prints on turtled; {@code -Detcdctl.record=true} regenerates it.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DifferentialIT {
@@ -32,9 +36,9 @@ class DifferentialIT {
             Path.of("src/test/resources/turtlelab/features/etcdctl/differential.said");
 
     private static final List<EtcdctlCase> LINES = EtcdctlCase.read("differential.txt");
-    private static final List<EtcdctlCase> V2 =
-            LINES.stream().filter(it -> it.api().equals("2")).toList();
-    private static final List<EtcdctlCase> V3 = LINES.subList(V2.size(), LINES.size());
+    private static final List<EtcdctlCase> ALL_LINES =
+            Stream.concat(LINES.stream(), EtcdctlCase.read("differential-3.5.txt").stream())
+                    .toList();
 
     @TempDir Path folder;
 
@@ -46,10 +50,10 @@ class DifferentialIT {
 
     @Test
     @Order(1)
-    @NeedsEtcd
+    @Tag(LongTags.ETCD_35)
     void upstreamMatchesTheGoldenFile() throws Exception {
         boolean records = Boolean.getBoolean("etcdctl.record");
-        var output = onEtcd(EtcdctlResult::debians);
+        var output = onTurtled(ALL_LINES, DifferentialIT::runEtcdctl35);
         if (records) {
             output.write(GOLDEN_FILE);
         }
@@ -58,19 +62,34 @@ class DifferentialIT {
 
     @Test
     void ourEtcdctlOnTurtledMatchesUpstream() throws Exception {
-        assertOriginal(onTurtled(EtcdctlResult::ours));
+        assertOriginal(onTurtled(ALL_LINES, EtcdctlResult::ours));
     }
 
     @Test
     @NeedsEtcd
-    void debiansEtcdctlOnTurtledMatchesUpstream() throws Exception {
-        assertOriginal(onTurtled(EtcdctlResult::debians));
+    void debiansEtcdctlPrintsTheSameOnBothEngines() throws Exception {
+        var expected = onEtcd(RealComponents.etcd(), LINES, EtcdctlResult::debians);
+        assertThat(onTurtled(LINES, EtcdctlResult::debians).differencesFrom(expected)).isEmpty();
     }
 
     @Test
-    @NeedsEtcd
+    @Tag(LongTags.ETCD_35)
     void ourEtcdctlOnEtcdMatchesUpstream() throws Exception {
-        assertOriginal(onEtcd(EtcdctlResult::ours));
+        var etcd = RealComponents.etcd35().resolve("etcd").toString();
+        var expected = onEtcd(etcd, ALL_LINES, DifferentialIT::runEtcdctl35);
+        assertThat(onEtcd(etcd, ALL_LINES, EtcdctlResult::ours).differencesFrom(expected))
+                .isEmpty();
+    }
+
+    private static EtcdctlResult runEtcdctl35(
+            Map<String, String> environment, String input, List<String> words)
+            throws InterruptedException {
+        return EtcdctlResult.of(
+                RealComponents.etcd35().resolve("etcdctl").toString(),
+                environment,
+                input,
+                words,
+                UTF_8);
     }
 
     @Test
@@ -96,16 +115,20 @@ class DifferentialIT {
                 .isEmpty();
     }
 
-    private RecordedOutputs onEtcd(Program program) throws Exception {
-        try (var etcd = SingleMember.startEtcd(folder)) {
-            return new RecordedOutputs(runAll(LINES, program, etcd.url()));
+    private RecordedOutputs onEtcd(String binary, List<EtcdctlCase> lines, Program program)
+            throws Exception {
+        try (var etcd =
+                SingleMember.start(
+                        binary, Files.createTempDirectory(folder, "etcd"), "--bcrypt-cost=4")) {
+            return new RecordedOutputs(runAll(lines, program, etcd.url()));
         }
     }
 
     /** Uses a fresh node for each API; the v2 cases come first. */
-    private RecordedOutputs onTurtled(Program program) throws Exception {
+    private RecordedOutputs onTurtled(List<EtcdctlCase> all, Program program) throws Exception {
         var output = new ArrayList<String>();
-        for (var lines : List.of(V2, V3)) {
+        for (var api : List.of("2", "3")) {
+            var lines = all.stream().filter(it -> it.api().equals(api)).toList();
             try (var node =
                     SingleMember.startTurtled(Files.createTempDirectory(folder, "turtled"))) {
                 output.addAll(runAll(lines, program, node.url()));

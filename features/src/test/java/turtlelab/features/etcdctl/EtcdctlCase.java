@@ -98,14 +98,29 @@ record EtcdctlCase(
 
     /** The part of a result that is compared. */
     String comparedText(EtcdctlResult result) {
-        var err = masked(result.err());
+        var err = masked(withoutKeptDifferences(result.err()));
         var seen =
                 switch (compared) {
-                    case "=" -> masked(result.out()) + "-- stderr\n" + err;
+                    case "=" -> masked(withoutKeptDifferences(result.out())) + "-- stderr\n" + err;
                     case "h" -> err;
                     default -> err.lines().limit(1).collect(Collectors.joining());
                 };
-        return "exit " + result.exitCode() + "\n" + seen;
+        int exitCode = api.equals("2") && result.exitCode() == 128 ? 1 : result.exitCode();
+        return "exit "
+                + exitCode
+                + "\n"
+                + seen.replaceAll("(?ms)(^-- stderr\n)(\\S+ is healthy: [^\n]*\n)+", "$1\n");
+    }
+
+    /** Evens out what the manual lists under "labctl ctl and bin/etcdctl". */
+    private static String withoutKeptDifferences(String text) {
+        var ascii = text.replace('│', '|').replace('─', '-').replaceAll("[┌┬┐├┼┤└┴┘]", "+");
+        return ascii.replaceAll("(?m)^(\\+[-+]+\n)\\1+", "$1")
+                .replace("response_put", "ResponsePut")
+                .replace("response_range", "ResponseRange")
+                .replace("response_delete_range", "ResponseDeleteRange")
+                .replaceAll("'(etcdctl del --prefix \\S+)'", "$1")
+                .replaceAll("(?m)^(Deprecated: Use `etcdutl .*\n\n|In etcd v3.6, .*\n)", "");
     }
 
     /** Removes what varies between runs, and the logs of upstream etcdctl's libraries. */
@@ -117,11 +132,12 @@ record EtcdctlCase(
     }
 
     private static String maskedLine(String line) {
-        var table = line.matches("[|+].*") ? line.replaceAll("-+", "-") : line;
+        var table = line.replaceAll("(?<=true \\|) +[\\d.]+[µm]?s", " TIME");
+        table = line.matches("[|+].*") ? table.replaceAll("-+", "-") : table;
         return table.replaceAll("(?<=[|]) +| +(?=[|])", " ")
                 .replaceAll("127\\.9\\.1\\.[1-8]:\\d+", "HOST")
-                // turtled reports a later version, with more fields, than the recorded etcd.
-                .replace("3.5.30", "3.4.23")
+                // turtled reports a later version, with more fields, than Debian's etcd.
+                .replaceAll("(?<!etcdctl version: )3\\.5\\.30", "3.4.23")
                 .replaceAll(",\"storageVersion\":.*?\"downgradeInfo\":\\{}", "")
                 .replaceAll("(?<=:)\\d{13,20}\\b", "ID")
                 .replaceAll(" {0,3}\\b[0-9a-f]{13,16}\\b", " ID")

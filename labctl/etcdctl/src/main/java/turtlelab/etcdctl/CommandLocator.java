@@ -2,7 +2,9 @@ package turtlelab.etcdctl;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import turtlelab.etcdctl.flag.FlagSpec;
 import turtlelab.etcdctl.v2.client.V2Flags;
@@ -11,7 +13,6 @@ import turtlelab.etcdctl.v3.V3Subcommand;
 
 /** A scanner that finds the command before it is known which flags are valid. */
 final class CommandLocator {
-
     private CommandLocator() {}
 
     /**
@@ -19,38 +20,57 @@ final class CommandLocator {
      * precedes the command's last word, its value is left out too.
      */
     static List<String> of(List<String> args) {
-        var plain = withoutFlags(args, List.of());
+        return wordsAt(args, locate(args));
+    }
+
+    /** The same command line with the words of a v3 command in full. */
+    static List<String> complete(List<String> args) {
+        var positions = locate(args);
+        var words = V3Subcommand.complete(wordsAt(args, positions));
+        var completed = new ArrayList<>(args);
+        for (int i = 0; i < positions.size(); i++) {
+            completed.set(positions.get(i), words.get(i));
+        }
+        return completed;
+    }
+
+    private static List<Integer> locate(List<String> args) {
+        var plain = positionsOfWords(args, List.of());
+        if (commandAt(args, plain).isPresent()) {
+            return plain;
+        }
         for (var command : V3Subcommand.values()) {
-            if (args.containsAll(List.of(command.words().split(" ", -1)))
-                    && !calls(plain, command)) {
-                var commands = withoutFlags(args, command.flags());
-                if (calls(commands, command)) {
-                    return commands;
-                }
+            var positions = positionsOfWords(args, command.flags());
+            if (commandAt(args, positions).equals(Optional.of(command))) {
+                return positions;
             }
         }
         return plain;
     }
 
-    private static boolean calls(List<String> commands, V3Subcommand command) {
-        return V3Subcommand.of(commands).filter(command::equals).isPresent();
+    private static Optional<V3Subcommand> commandAt(List<String> args, List<Integer> positions) {
+        return V3Subcommand.of(V3Subcommand.complete(wordsAt(args, positions)));
     }
 
-    private static List<String> withoutFlags(List<String> args, List<FlagSpec> own) {
-        var commands = new ArrayList<String>();
+    private static List<String> wordsAt(List<String> args, List<Integer> positions) {
+        return positions.stream().map(args::get).toList();
+    }
+
+    private static List<Integer> positionsOfWords(List<String> args, List<FlagSpec> own) {
+        var positions = new ArrayList<Integer>();
         for (int i = 0; i < args.size(); i++) {
             var arg = args.get(i);
             if (arg.equals("--")) {
-                commands.addAll(args.subList(i + 1, args.size()));
+                IntStream.range(i + 1, args.size()).forEach(positions::add);
                 break;
             }
             if (!arg.startsWith("-") || arg.equals("-")) {
-                commands.add(arg);
+                positions.add(i);
             } else if (takesValue(arg, own)) {
                 i++;
             }
         }
-        return commands;
+        return positions;
     }
 
     private static boolean takesValue(String arg, List<FlagSpec> own) {

@@ -60,10 +60,15 @@ enum EtcdctlApi {
         var subcommand = String.join(" ", commands.stream().limit(2).toList());
         boolean isV2 =
                 ONLY_V2.contains(command)
-                        || ONLY_V2.contains(subcommand)
+                        || (ONLY_V2.contains(subcommand) && !isAbbreviation(subcommand, commands))
                         || isPositionalChange(subcommand, args, commands)
                         || hasV2Flag(args, commands);
         return isV2 ? V2 : V3;
+    }
+
+    /** v2 names one user or role; with more, {@code grant} and {@code revoke} begin words of v3. */
+    private static boolean isAbbreviation(String subcommand, List<String> commands) {
+        return subcommand.matches(".* (grant|revoke)") && commands.size() > 3;
     }
 
     /** {@code member add NAME URL} and {@code member update ID URLS}. */

@@ -6,6 +6,7 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import turtlelab.common.base.Clock;
@@ -48,25 +49,35 @@ public final class EtcdctlMain {
         return run(args, new CtlContext(streams, environment, Clock.SYSTEM));
     }
 
+    /** The command line with its abbreviated words in full, which only v3 has. */
+    public static List<String> complete(List<String> args, Map<String, String> environment) {
+        var api = environment.getOrDefault("ETCDCTL_API", "");
+        boolean isV3 =
+                api.isEmpty()
+                        ? EtcdctlApi.infer(args, CommandLocator.of(args)) == EtcdctlApi.V3
+                        : api.equals("3");
+        return isV3 ? CommandLocator.complete(args) : args;
+    }
+
+    /** Whether the command line has the words of this command, perhaps abbreviated. */
+    public static boolean calls(List<String> args, V3Subcommand command) {
+        return V3Subcommand.of(V3Subcommand.complete(CommandLocator.of(args)))
+                .equals(Optional.of(command));
+    }
+
     /**
      * Runs one etcdctl command line with a quorum guard, which {@code member add --force} skips.
      */
     public static int runGuarded(List<String> args, CtlContext context) {
         var own = new ArrayList<>(args);
-        var adds =
-                CommandLocator.of(args).stream().limit(2).toList().equals(List.of("member", "add"));
+        var adds = calls(args, V3Subcommand.MEMBER_ADD);
         var forced = adds && own.removeIf(MemberAddGuard.FORCE::equals);
         return run(own, forced ? context.guardedBy(MemberAddGuard.NONE) : context);
     }
 
     /** Runs one etcdctl command line. */
     public static int run(List<String> args, CtlContext context) {
-        var streams = context.streams();
-        var encoded =
-                new StdStreams(
-                        streams.in(),
-                        new PrintStream(streams.out(), true, UTF_8),
-                        new PrintStream(streams.err(), true, UTF_8));
+        var encoded = context.streams().wrap(it -> new PrintStream(it, true, UTF_8));
         return new EtcdctlMain(context.withStreams(encoded)).run(args);
     }
 
@@ -76,7 +87,7 @@ public final class EtcdctlMain {
             var chosen = EtcdctlApi.fromEnvironment(context.environment());
             switch (chosen.orElseGet(() -> EtcdctlApi.infer(args, commands))) {
                 case V2 -> v2(args, commands);
-                case V3 -> v3(args, commands);
+                case V3 -> v3(CommandLocator.complete(args), V3Subcommand.complete(commands));
             }
             return 0;
         } catch (CtlException e) {
@@ -102,7 +113,7 @@ public final class EtcdctlMain {
 
     private void v2(List<String> args, List<String> commands) throws InterruptedException {
         if (commands.isEmpty() && (args.contains("--version") || args.contains("-v"))) {
-            streams.out().println("etcdctl version: 3.4.23\nAPI version: 2");
+            streams.out().println("etcdctl version: 3.5.30\nAPI version: 2");
             return;
         }
         if (commands.isEmpty()) {
@@ -153,6 +164,9 @@ public final class EtcdctlMain {
         if (command.isEmpty()) {
             if (!isHelp && !isGroup(called)) {
                 throw UnknownCommands.v3(called.getFirst());
+            }
+            if (!called.isEmpty() && !isGroup(called)) {
+                streams.err().println("Unknown help topic [`%s`]".formatted(called.getFirst()));
             }
             EtcdctlHelp.overview(streams.out());
         } else if (isHelp || asksForHelp(args)) {

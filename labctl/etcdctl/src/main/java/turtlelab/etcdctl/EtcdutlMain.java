@@ -14,6 +14,7 @@ import turtlelab.etcdctl.flag.ParsedFlags;
 import turtlelab.etcdctl.flag.Pflags;
 import turtlelab.etcdctl.format.AsciiTable;
 import turtlelab.etcdctl.http.LightJson;
+import turtlelab.etcdctl.v3.V3Subcommand;
 
 /** The entry point of the etcdutl-compatible tool, which works on files. */
 public final class EtcdutlMain {
@@ -36,7 +37,7 @@ Usage: etcdutl [-w simple|json|table|fields] COMMAND
 
     /** Runs one command line; returns the exit code. */
     public static int run(List<String> args, CtlContext context) {
-        var words = CommandLocator.of(args);
+        var words = V3Subcommand.complete(CommandLocator.of(args));
         var out = context.streams().out();
         if (String.join(" ", words)
                 .matches("(?s)snapshot (status|restore)( .*)?")) { // without the variables of a
@@ -57,7 +58,12 @@ Usage: etcdutl [-w simple|json|table|fields] COMMAND
                     : words.getFirst()) {
                 case "help" -> out.print(USAGE);
                 case "version" -> out.println("etcdutl version: 3.5.30\nAPI version: 3.5");
-                case "hashkv" -> hash(new Pflags(HASH_FLAGS).parse(args), context);
+                case "hashkv" -> {
+                    context.streams()
+                            .err()
+                            .println("Warning: etcdutl 3.5 does not accept `hashkv`");
+                    hash(new Pflags(HASH_FLAGS).parse(args), context);
+                }
                 case "defrag" ->
                         throw new GoFlagException(
                                 "turtled defragments while it runs: use `etcdctl defrag`");

@@ -76,7 +76,18 @@ public record EtcdctlResult(int exitCode, String out, String err) {
     public static EtcdctlResult debians(
             Map<String, String> environment, String input, List<String> args, Charset charset)
             throws InterruptedException {
-        var command = new ArrayList<>(List.of(RealComponents.etcdctl()));
+        return of(RealComponents.etcdctl(), environment, input, args, charset);
+    }
+
+    /** Runs this program. */
+    public static EtcdctlResult of(
+            String program,
+            Map<String, String> environment,
+            String input,
+            List<String> args,
+            Charset charset)
+            throws InterruptedException {
+        var command = new ArrayList<>(List.of(program));
         command.addAll(args);
         var builder = new ProcessBuilder(command);
         builder.environment().keySet().removeIf(it -> it.startsWith("ETCDCTL_"));

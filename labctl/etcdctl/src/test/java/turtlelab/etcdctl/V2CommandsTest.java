@@ -75,6 +75,7 @@ class V2CommandsTest {
                         """
                         Error:  100: Key not found (/two) [4]
                         hint: v2 has no key "/two", but v3 has one: ETCDCTL_API=3 etcdctl get two
+                        hint: for all commands: export ETCDCTL_API=3
                         """);
     }
 

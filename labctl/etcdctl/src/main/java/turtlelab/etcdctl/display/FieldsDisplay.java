@@ -205,6 +205,9 @@ public final class FieldsDisplay implements Display {
 
     @Override
     public void alarms(AlarmResponse response) {
+        if (response.hasHeader()) {
+            header(response.getHeader());
+        }
         for (var each : response.getAlarmsList()) {
             unsigned("MemberID", each.getMemberID());
             field("AlarmType", MemberCells.alarm(each));

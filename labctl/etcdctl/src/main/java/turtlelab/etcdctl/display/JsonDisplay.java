@@ -4,10 +4,12 @@ import com.google.protobuf.Message;
 import java.io.PrintStream;
 import java.util.Base64;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import turtlelab.api.LeaseGrantResponse;
 import turtlelab.api.LeaseKeepAliveResponse;
 import turtlelab.api.LeaseTimeToLiveResponse;
+import turtlelab.api.MemberListResponse;
 import turtlelab.api.ResponseHeader;
 import turtlelab.api.WatchResponse;
 import turtlelab.common.text.GoText;
@@ -15,10 +17,15 @@ import turtlelab.common.text.GoText;
 /** The {@code json} format: one line, as Go marshals its structs. */
 public final class JsonDisplay extends MessageDisplay {
 
-    private final PrintStream out;
+    private static final Pattern ID =
+            Pattern.compile("(?<=[{,]\"(?:cluster_id|member_id|ID)\":)\\d+");
 
-    public JsonDisplay(PrintStream out) {
+    private final PrintStream out;
+    private final boolean hasHexIds;
+
+    public JsonDisplay(PrintStream out, boolean hasHexIds) {
         this.out = out;
+        this.hasHexIds = hasHexIds;
     }
 
     @Override
@@ -29,6 +36,21 @@ public final class JsonDisplay extends MessageDisplay {
     @Override
     void write(Message message) {
         out.println(GoProtoJson.of(message));
+    }
+
+    /** Tools that read numbers as doubles would round the IDs. */
+    @Override
+    public void memberList(MemberListResponse response) {
+        var json = GoProtoJson.of(response);
+        out.println(
+                hasHexIds
+                        ? ID.matcher(json)
+                                .replaceAll(
+                                        it ->
+                                                "\"%x\""
+                                                        .formatted(
+                                                                Long.parseUnsignedLong(it.group())))
+                        : json);
     }
 
     /** Go's client has its own struct; a watch that ended without a response has no header. */

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import turtlelab.api.AlarmResponse;
 import turtlelab.api.AuthStatusResponse;
 import turtlelab.api.DeleteRangeResponse;
@@ -31,6 +32,7 @@ public final class SimpleDisplay implements Display {
 
     private final PrintStream out;
     private final PrintStream err;
+    private final BooleanSupplier isErrSeparate;
     private final boolean hex;
     private final boolean onlyValues;
 
@@ -43,6 +45,7 @@ public final class SimpleDisplay implements Display {
     public SimpleDisplay(StdStreams streams, boolean hex, boolean onlyValues) {
         this.out = streams.out();
         this.err = streams.err();
+        this.isErrSeparate = streams.isErrSeparate();
         this.hex = hex;
         this.onlyValues = onlyValues;
     }
@@ -195,15 +198,23 @@ public final class SimpleDisplay implements Display {
         }
     }
 
+    /** etcdctl 3.5 reports health on stdout and 3.4 on stderr, and scripts read either. */
     @Override
     public void health(List<EndpointHealth> endpoints) {
         for (var each : endpoints) {
-            err.println(
-                    each.isHealthy()
-                            ? "%s is healthy: successfully committed proposal: took = %s"
-                                    .formatted(each.endpoint(), each.took())
-                            : "%s is unhealthy: failed to commit proposal: %s"
-                                    .formatted(each.endpoint(), each.error()));
+            if (!each.isHealthy()) {
+                err.println(
+                        "%s is unhealthy: failed to commit proposal: %s"
+                                .formatted(each.endpoint(), each.error()));
+                continue;
+            }
+            var line =
+                    "%s is healthy: successfully committed proposal: took = %s"
+                            .formatted(each.endpoint(), each.took());
+            out.println(line);
+            if (isErrSeparate.getAsBoolean()) {
+                err.println(line);
+            }
         }
     }
 

@@ -1,7 +1,6 @@
 package turtlelab.etcdctl.flag;
 
 import java.util.List;
-import java.util.Locale;
 import turtlelab.common.text.GoDuration;
 import turtlelab.common.text.GoText;
 
@@ -91,11 +90,6 @@ public final class GoFlags {
     }
 
     static boolean isNumber(String arg) {
-        try {
-            Long.decode(arg.toLowerCase(Locale.ROOT));
-            return true;
-        } catch (NumberFormatException _) {
-            return false;
-        }
+        return GoText.parseInt(arg).isPresent();
     }
 }

@@ -70,7 +70,7 @@ public final class ParsedFlags {
 
     public long number(String name, long otherwise) {
         var value = values.get(name);
-        return value == null ? otherwise : Long.decode(value);
+        return value == null ? otherwise : GoText.parseInt(value).orElseThrow();
     }
 
     public Duration duration(String name, Duration otherwise) {

@@ -20,12 +20,29 @@ public record KeyspaceHint(List<String> endpoints, Tls tls) {
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
     private static final int OK = 200;
 
-    /** A hint when v2 has this key. */
-    public Optional<String> ifV2Has(String key) {
-        var path = "/v2/keys/" + URLEncoder.encode(key.replaceFirst("^/+", ""), UTF_8);
-        return send(V2HttpRequest.get(path.replace("+", "%20").replace("%2F", "/")))
-                .filter(it -> it.at("node").isObject())
-                .map(_ -> hint("v3 has no key \"%s\", but v2 has one", key, 2, key));
+    /**
+     * A hint when v2 has this key, or is the only API in use.
+     *
+     * @param isV3Unused whether v3 has never had a key
+     */
+    public Optional<String> ifV2Has(String key, boolean isV3Unused) {
+        var bare =
+                URLEncoder.encode(key.replaceFirst("^/+", ""), UTF_8)
+                        .replace("+", "%20")
+                        .replace("%2F", "/");
+        if (!bare.isEmpty() && readV2(bare).isPresent()) {
+            return Optional.of(hint("v3 has no key \"%s\", but v2 has one", key, 2, key));
+        }
+        return isV3Unused && readV2("").filter(it -> !it.at("nodes").items().isEmpty()).isPresent()
+                ? Optional.of(
+                        hint("v3 has no key \"%s\" and no other, but v2 has keys", key, 2, key))
+                : Optional.empty();
+    }
+
+    private Optional<LightJson> readV2(String path) {
+        return send(V2HttpRequest.get("/v2/keys/" + path))
+                .map(it -> it.at("node"))
+                .filter(LightJson::isObject);
     }
 
     /** A hint when v3 has this key, with or without a slash before it. */
@@ -49,7 +66,8 @@ public record KeyspaceHint(List<String> endpoints, Tls tls) {
     }
 
     private static String hint(String what, String key, int api, String name) {
-        return "hint: %s: ETCDCTL_API=%d etcdctl get %s".formatted(what.formatted(key), api, name);
+        return "hint: %1$s: ETCDCTL_API=%2$d etcdctl get %3$s%nhint: for all commands: export ETCDCTL_API=%2$d"
+                .formatted(what.formatted(key), api, name);
     }
 
     private Optional<LightJson> send(V2HttpRequest request) {

@@ -4,26 +4,29 @@ import java.io.File;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import turtlelab.common.base.StdStreams;
+import turtlelab.common.base.UserLocale;
 
 /** A user's command, run with empty stdin and extra environment variables. */
 public record ChildCommand(List<String> command, Map<String, String> environment) {
 
     private static final int SIGNALLED = 128;
     private static final int KILL = 9;
+    private static final int TERM = 15;
+    private static final int EXIT_BY_SIGNAL = 255;
 
-    /**
-     * Runs it to completion. An interrupt is ignored, since the child got the same signal.
-     *
-     * @return Go's error message; empty on success
-     */
-    public String run(StdStreams streams) {
+    /** How it failed, in Go's words. */
+    public record Failure(int exitCode, String message) {}
+
+    /** Runs it to completion. An interrupt is ignored, since the child got the same signal. */
+    public Optional<Failure> run(StdStreams streams) {
         try {
-            var failure = failure(exitStatus(streams));
+            int status = exitStatus(streams);
             Thread.interrupted();
-            return failure;
+            return status == 0 ? Optional.empty() : Optional.of(failure(status));
         } catch (IOException e) {
-            return String.valueOf(e.getMessage());
+            return Optional.of(new Failure(1, String.valueOf(e.getMessage())));
         }
     }
 
@@ -34,6 +37,7 @@ public record ChildCommand(List<String> command, Map<String, String> environment
      */
     public int exitStatus(StdStreams streams) throws IOException {
         var builder = new ProcessBuilder(command);
+        UserLocale.restore(builder.environment());
         builder.environment().putAll(environment);
         builder.redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")));
         if (streams.areInheritable()) {
@@ -53,12 +57,13 @@ public record ChildCommand(List<String> command, Map<String, String> environment
         }
     }
 
-    /** Java reports signals as a shell does, so status 137 is taken for SIGKILL. */
-    private static String failure(int status) {
-        if (status == SIGNALLED + KILL) {
-            return "signal: killed";
-        }
-        return status == 0 ? "" : "exit status " + status;
+    /** Java reports signals as a shell does, so these two statuses are taken for signals. */
+    private static Failure failure(int status) {
+        return switch (status - SIGNALLED) {
+            case KILL -> new Failure(EXIT_BY_SIGNAL, "signal: killed");
+            case TERM -> new Failure(EXIT_BY_SIGNAL, "signal: terminated");
+            default -> new Failure(status, "exit status " + status);
+        };
     }
 
     private static void copyErrors(Process process, StdStreams streams) {

@@ -5,7 +5,6 @@ import java.util.regex.Pattern;
 import turtlelab.api.Compare;
 import turtlelab.api.Compare.CompareResult;
 import turtlelab.api.Compare.CompareTarget;
-import turtlelab.common.text.GoText;
 import turtlelab.etcdctl.flag.CtlException;
 import turtlelab.etcdctl.flag.GoFlagException;
 import turtlelab.etcdctl.flag.HexId;
@@ -33,10 +32,10 @@ final class CompareLine {
         }
         var compare =
                 Compare.newBuilder()
-                        .setKey(ByteString.copyFromUtf8(GoText.unquoted(parts.group(1))))
+                        .setKey(ByteString.copyFromUtf8(InputLines.unquote(parts.group(1))))
                         .setResult(result(parts.group(2), line));
         try {
-            setTarget(compare, target, GoText.unquoted(parts.group(3)), line);
+            setTarget(compare, target, InputLines.unquote(parts.group(3)), line);
         } catch (NumberFormatException | GoFlagException _) {
             throw new CtlException(
                     TxnScript.BAD_LINE, "Error: invalid txn compare request: " + line);

@@ -59,11 +59,18 @@ public final class CtlErrors {
     /** The likely cause, as a line of its own; empty when the failure says it all. */
     public static String cause(GrpcCallException failure, GrpcCluster cluster) {
         var endpoint = failure.endpoint();
-        if (!text(failure).equals("context deadline exceeded")) {
+        boolean isNotGrpc = text(failure).matches("(?s).*(http2 exception|HTTP status code).*");
+        if (!isNotGrpc && !text(failure).equals("context deadline exceeded")) {
             return "";
         }
         if (endpoint.replaceFirst("/$", "").endsWith(":2380")) {
             return "\n" + endpoint + ": 2380 is the peer port; clients use 2379";
+        }
+        if (isNotGrpc) {
+            return "\n"
+                    + endpoint
+                    + ": this port does not serve gRPC: use a client URL, not that of peers or"
+                    + " metrics";
         }
         var tlsError = TlsErrors.describe(failure.status().getCause());
         if (tlsError.isPresent()) {

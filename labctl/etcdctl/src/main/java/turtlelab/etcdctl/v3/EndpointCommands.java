@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import turtlelab.api.AlarmRequest;
 import turtlelab.api.ClusterGrpc;
 import turtlelab.api.KVGrpc;
 import turtlelab.api.MaintenanceGrpc;
@@ -74,7 +76,10 @@ final class EndpointCommands {
     private EndpointHealth health(String endpoint) {
         try (var one = opener.apply(List.of(endpoint))) {
             var first = health(endpoint, one, WARM_UP);
-            return first.isHealthy() ? health(endpoint, one, PROBE) : first;
+            var second = first.isHealthy() ? health(endpoint, one, PROBE) : first;
+            return second.isHealthy()
+                    ? new EndpointHealth(endpoint, second.length(), alarmError(one))
+                    : second;
         }
     }
 
@@ -88,6 +93,27 @@ final class EndpointCommands {
             error = isRefused ? "" : CtlErrors.text(e);
         }
         return new EndpointHealth(endpoint, Duration.ofNanos(time.nanos() - start), error);
+    }
+
+    /** Empty without alarms, and for a user who may not list them. */
+    private static String alarmError(GrpcCluster one) {
+        try {
+            var alarms =
+                    one.read(
+                                    channel ->
+                                            MaintenanceGrpc.newBlockingStub(channel)
+                                                    .alarm(AlarmRequest.getDefaultInstance()))
+                            .getAlarmsList();
+            return alarms.isEmpty()
+                    ? ""
+                    : alarms.stream()
+                            .map(it -> it.getAlarm() + " ")
+                            .collect(Collectors.joining("", "Active Alarm(s): ", ""));
+        } catch (GrpcCallException e) {
+            return e.status().getCode() == Status.Code.PERMISSION_DENIED
+                    ? ""
+                    : "Unable to fetch the alarm list";
+        }
     }
 
     void status(ParsedFlags flags, PrintStream err) {

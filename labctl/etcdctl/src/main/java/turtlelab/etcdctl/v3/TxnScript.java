@@ -33,6 +33,10 @@ final class TxnScript {
         var txn = TxnRequest.newBuilder();
         prompt("compares:");
         txn.addAllCompare(compares());
+        if (txn.getCompareList().stream()
+                .anyMatch(it -> it.getTarget() == Compare.CompareTarget.LEASE)) {
+            streams.err().println(ExtensionWarnings.format("lease(KEY)"));
+        }
         prompt("success requests (get, put, del):");
         txn.addAllSuccess(requests());
         prompt("failure requests (get, put, del):");

@@ -1,8 +1,10 @@
 package turtlelab.etcdctl.v3;
 
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
 import turtlelab.common.base.SocketUrl;
 import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.client.grpc.LoginInterceptor;
@@ -23,6 +25,7 @@ record V3Connections(
 
     private static final GrpcTimeouts DEFAULTS =
             GrpcTimeouts.of(Duration.ofSeconds(2), Duration.ofSeconds(5));
+    private static final Pattern SCHEME = Pattern.compile("(?i)^https?://");
     private static final int BAD_CONNECTION = 2;
     private static final Duration FOR_EVER = Duration.ofDays(36_500);
 
@@ -46,17 +49,25 @@ record V3Connections(
         return new V3Connections(resolver, timeouts, ClientCredentials.NONE).checked();
     }
 
-    /** Ignores surrounding spaces, empty items and paths. */
+    /** Ignores surrounding spaces and quotes, empty items and paths. */
     private static List<String> listed(String text) {
         if (text.isEmpty()) {
             throw new CtlException(BAD_CONNECTION, "Error: etcdclient: no available endpoints");
         }
-        var endpoints =
-                Arrays.stream(text.split(",", -1))
-                        .map(String::strip)
-                        .filter(endpoint -> !endpoint.isEmpty())
-                        .map(endpoint -> endpoint.replaceFirst("^(https?://[^/]+)/.+$", "$1"))
-                        .toList();
+        var endpoints = new ArrayList<String>();
+        for (var item : text.split(",", -1)) {
+            var endpoint = item.strip().replaceFirst("^\"(.*)\"$", "$1");
+            endpoint =
+                    SCHEME.matcher(endpoint)
+                            .replaceFirst(it -> it.group().toLowerCase(Locale.ROOT));
+            endpoint = endpoint.replaceFirst("^(https?://[^/]+)/.+$", "$1");
+            if (!endpoint.isEmpty()) {
+                endpoints.add(
+                        endpoint.replaceFirst(
+                                "^(?<scheme>https?://|)(?=:\\d)",
+                                "${scheme}127.0.0.1")); // no host is this one
+            }
+        }
         return endpoints.isEmpty() ? List.of(text) : endpoints;
     }
 

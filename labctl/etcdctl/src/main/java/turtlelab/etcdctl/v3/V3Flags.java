@@ -23,7 +23,7 @@ public final class V3Flags {
     /** All of them. */
     public static final List<FlagSpec> GLOBAL =
             List.of(
-                    FlagSpec.text(GlobalFlags.ENDPOINTS, "host:port or URLs, separated by commas"),
+                    FlagSpec.texts(GlobalFlags.ENDPOINTS, "host:port or URLs, separated by commas"),
                     FlagSpec.text(WRITE_OUT, "simple, fields, json, protobuf or table").or('w'),
                     FlagSpec.onOff(HEX, "write keys and values in hexadecimal"),
                     FlagSpec.duration(DIAL_TIMEOUT, "connection timeout (2s)"),

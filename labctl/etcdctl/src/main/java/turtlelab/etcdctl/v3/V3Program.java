@@ -23,7 +23,6 @@ import turtlelab.etcdctl.display.ProtobufDisplay;
 import turtlelab.etcdctl.display.SimpleDisplay;
 import turtlelab.etcdctl.display.TableDisplay;
 import turtlelab.etcdctl.flag.CtlException;
-import turtlelab.etcdctl.flag.FlagSpec;
 import turtlelab.etcdctl.flag.GlobalFlags;
 import turtlelab.etcdctl.flag.ParsedFlags;
 import turtlelab.etcdctl.flag.Pflags;
@@ -79,6 +78,7 @@ public final class V3Program {
         if (flags.isOn(GlobalFlags.DEBUG)) {
             printSettings(flags);
         }
+        ExtensionWarnings.of(command, flags).forEach(streams.err()::println);
         if (runOffline(command, flags)) {
             return;
         }
@@ -86,9 +86,7 @@ public final class V3Program {
                 V3Connections.of(flags)
                         .with(new AccessFlags(flags).access(new PasswordPrompt(streams)));
         try (var cluster = connections.withTimeout()) {
-            if (command.needsACluster()) {
-                connections.logIn(cluster);
-            }
+            connections.logIn(cluster);
             try {
                 if (command.isLongLived()) {
                     runLongLived(command, flags, args.subList(end, args.size()), connections);
@@ -105,7 +103,9 @@ public final class V3Program {
     private boolean runOffline(V3Subcommand command, ParsedFlags flags) {
         var out = streams.out();
         switch (command) {
-            case VERSION -> out.print("etcdctl version: 3.4.23\nAPI version: 3.4\n");
+            case VERSION -> out.print("etcdctl version: 3.5.30\nAPI version: 3.5\n");
+            case SNAPSHOT_STATUS -> snapshots(flags).status(flags);
+            case SNAPSHOT_RESTORE -> snapshots(flags).restore(flags, command.flags());
             case COMPLETION_BASH -> out.print(EtcdctlCompletion.forBash(flags));
             case COMPLETION_ZSH -> out.print(EtcdctlCompletion.forZsh(flags));
             case COMPLETION_FISH -> out.print(EtcdctlCompletion.forFish(flags));
@@ -115,6 +115,10 @@ public final class V3Program {
             }
         }
         return true;
+    }
+
+    private SnapshotCommands snapshots(ParsedFlags flags) {
+        return new SnapshotCommands(display(flags), streams, files);
     }
 
     /** Commands that make their own connections, and last until they are interrupted. */
@@ -147,7 +151,7 @@ public final class V3Program {
         var endpoints =
                 new EndpointCommands(connections::withTimeout, cluster, display, time, route);
         var maintenance = new MaintenanceCommands(cluster, display, streams);
-        var snapshots = new SnapshotCommands(display, streams, files);
+
         switch (command) {
             case PUT -> keys.put(flags, display);
             case GET -> get(flags, keys, cluster);
@@ -170,10 +174,8 @@ public final class V3Program {
             case ALARM_LIST -> maintenance.listAlarms(flags);
             case ALARM_DISARM -> maintenance.disarm(flags);
             case DEFRAG -> defragment(flags, maintenance, endpoints);
-            case SNAPSHOT_SAVE -> save(flags, connections, snapshots);
-            case SNAPSHOT_STATUS -> snapshots.status(flags);
-            case SNAPSHOT_RESTORE ->
-                    snapshots.restore(flags, command.flags().stream().map(FlagSpec::name).toList());
+            case SNAPSHOT_SAVE -> save(flags, connections, snapshots(flags));
+
             case DOWNGRADE_VALIDATE -> maintenance.downgrade(DowngradeAction.VALIDATE, flags);
             case DOWNGRADE_ENABLE -> maintenance.downgrade(DowngradeAction.ENABLE, flags);
             case DOWNGRADE_CANCEL -> maintenance.downgrade(DowngradeAction.CANCEL, flags);
@@ -212,12 +214,13 @@ public final class V3Program {
     private void get(ParsedFlags flags, V3KvCommands keys, GrpcCluster cluster)
             throws GrpcCallException {
         var response = keys.get(flags, display(flags));
-        boolean isPlain = flags.args().size() == 1 && !flags.isOn("from-key");
+        boolean isPlain =
+                flags.args().size() == 1 && !flags.isOn("from-key") && !flags.isOn("prefix");
         if (response.getCount() == 0 && isPlain && !environment.containsKey("ETCDCTL_API")) {
             new KeyspaceHint(
                             cluster.endpoints().stream().map(cluster.access()::url).toList(),
                             cluster.access().tls())
-                    .ifV2Has(flags.args().getFirst())
+                    .ifV2Has(flags.args().getFirst(), response.getHeader().getRevision() == 1)
                     .ifPresent(streams.err()::println);
         }
     }
@@ -235,7 +238,7 @@ public final class V3Program {
                     new SimpleDisplay(
                             streams, flags.isOn(V3Flags.HEX), flags.isOn("print-value-only"));
             case "fields" -> new FieldsDisplay(streams.out());
-            case "json" -> new JsonDisplay(streams.out());
+            case "json" -> new JsonDisplay(streams.out(), flags.isOn(V3Flags.HEX));
             case "protobuf" -> new ProtobufDisplay(streams.out());
             case "table" -> new TableDisplay(streams.out());
             default ->

@@ -1,7 +1,9 @@
 package turtlelab.etcdctl.v3;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import turtlelab.etcdctl.flag.FlagSpec;
 
 /** The v3 commands and their flags. */
@@ -175,10 +177,6 @@ public enum V3Subcommand {
         };
     }
 
-    boolean needsACluster() {
-        return this != SNAPSHOT_STATUS && this != SNAPSHOT_RESTORE;
-    }
-
     /** The number of words in its name. */
     int size() {
         return words.indexOf(' ') < 0 ? 1 : 2;
@@ -191,5 +189,31 @@ public enum V3Subcommand {
             if (called.startsWith(command.words + " ")) return Optional.of(command);
         }
         return Optional.empty();
+    }
+
+    /** Completes the command's words, each of which may be an unambiguous beginning. */
+    public static List<String> complete(List<String> typed) {
+        var words = new ArrayList<>(typed);
+        int first = 0;
+        if (!words.isEmpty()
+                && "help".startsWith(words.getFirst())
+                && !words.getFirst().isEmpty()) {
+            words.set(first++, "help");
+        }
+        var group = "";
+        for (int i = first; i < Math.min(words.size(), first + 2) && !words.get(i).isEmpty(); i++) {
+            var matches = new TreeSet<String>();
+            for (var command : values()) {
+                if (command.words.startsWith(group + words.get(i))) {
+                    matches.add(command.words.substring(group.length()).split(" ", -1)[0]);
+                }
+            }
+            if (matches.size() != 1) {
+                break;
+            }
+            words.set(i, matches.first());
+            group = matches.first() + " ";
+        }
+        return words;
     }
 }

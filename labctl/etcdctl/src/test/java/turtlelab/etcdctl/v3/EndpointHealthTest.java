@@ -19,7 +19,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import turtlelab.api.AlarmRequest;
+import turtlelab.api.AlarmResponse;
+import turtlelab.api.AlarmType;
 import turtlelab.api.KVGrpc;
+import turtlelab.api.MaintenanceGrpc;
 import turtlelab.api.RangeRequest;
 import turtlelab.api.RangeResponse;
 import turtlelab.common.base.RecordingClock;
@@ -42,6 +46,7 @@ class EndpointHealthTest {
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
     private Status linearizable = Status.OK;
     private boolean isCold = true;
+    private final AlarmResponse.Builder alarms = AlarmResponse.newBuilder();
     private Server server;
 
     @BeforeEach
@@ -49,6 +54,7 @@ class EndpointHealthTest {
         server =
                 NettyServerBuilder.forAddress(new InetSocketAddress(HOST, 0))
                         .addService(new Keys())
+                        .addService(new Alarms())
                         .build()
                         .start();
     }
@@ -60,7 +66,10 @@ class EndpointHealthTest {
 
     private void health() throws InterruptedException {
         var out = new PrintStream(output, true, UTF_8);
-        var streams = new StdStreams(InputStream.nullInputStream(), out, out);
+        health(new StdStreams(InputStream.nullInputStream(), out, out));
+    }
+
+    private void health(StdStreams streams) throws InterruptedException {
         var endpoints = List.of(HOST + ":" + server.getPort());
         try (var cluster = new GrpcCluster(endpoints, TIMEOUT)) {
             new EndpointCommands(
@@ -88,6 +97,39 @@ class EndpointHealthTest {
                         failure -> assertThat(failure.text()).contains("unhealthy cluster"));
         assertThat(output.toString(UTF_8))
                 .endsWith("is unhealthy: failed to commit proposal: etcdserver: no leader\n");
+    }
+
+    @Test
+    void anAlarmIsUnhealthy() {
+        alarms.addAlarmsBuilder().setAlarm(AlarmType.NOSPACE);
+
+        assertThatThrownBy(this::health).isInstanceOf(CtlException.class);
+        assertThat(output.toString(UTF_8))
+                .endsWith("failed to commit proposal: Active Alarm(s): NOSPACE \n");
+    }
+
+    @Test
+    void eachReaderGetsTheLineOnce() throws Exception {
+        health();
+        assertThat(output.toString(UTF_8)).hasLineCount(1);
+        var out = new ByteArrayOutputStream();
+        var err = new ByteArrayOutputStream();
+
+        health(
+                new StdStreams(
+                        InputStream.nullInputStream(),
+                        new PrintStream(out, true, UTF_8),
+                        new PrintStream(err, true, UTF_8)));
+
+        assertThat(err.toString(UTF_8)).isEqualTo(out.toString(UTF_8)).contains("is healthy");
+    }
+
+    private final class Alarms extends MaintenanceGrpc.MaintenanceImplBase {
+        @Override
+        public void alarm(AlarmRequest request, StreamObserver<AlarmResponse> observer) {
+            observer.onNext(alarms.build());
+            observer.onCompleted();
+        }
     }
 
     private final class Keys extends KVGrpc.KVImplBase {

@@ -40,4 +40,28 @@ class V3ConnectionsTest {
                                 Duration.ofSeconds(2),
                                 Duration.ofSeconds(6)));
     }
+
+    @Test
+    void endpointsAccumulateAndMayLackAHost() {
+        var flags =
+                new Pflags(V3Flags.GLOBAL)
+                        .parse(
+                                List.of(
+                                        "--endpoints=:2379,http://:1",
+                                        "--endpoints",
+                                        "HTTP://LOCALHOST:2379"));
+
+        assertThat(V3Connections.of(flags).endpoints())
+                .containsExactly("127.0.0.1:2379", "http://127.0.0.1:1", "http://LOCALHOST:2379");
+    }
+
+    @Test
+    void aFlagThatEtcdctl35LacksGetsAWarning() {
+        var parser = new Pflags(V3Subcommand.GET.flags());
+
+        assertThat(ExtensionWarnings.of(V3Subcommand.GET, parser.parse(List.of("--min-mod-rev=2"))))
+                .containsExactly("Warning: etcdctl 3.5 does not accept `get --min-mod-rev`");
+        assertThat(ExtensionWarnings.of(V3Subcommand.GET, parser.parse(List.of("--rev=2"))))
+                .isEmpty();
+    }
 }

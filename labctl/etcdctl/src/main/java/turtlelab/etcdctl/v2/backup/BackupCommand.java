@@ -26,7 +26,7 @@ public final class BackupCommand {
 
     private static final int FAILED = 1;
     private static final String LOCK = "lock";
-    private static final List<String> NOT_COPIED = List.of(LOCK, "identity", "wal");
+    private static final List<String> NOT_COPIED = List.of(LOCK, "identity", "wal", "etcd");
 
     private final V2Invocation v2Invocation;
 

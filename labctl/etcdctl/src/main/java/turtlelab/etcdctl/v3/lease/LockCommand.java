@@ -84,8 +84,8 @@ public final class LockCommand {
     private void run(List<String> command, String key, long revision) {
         var environment = Map.of("ETCD_LOCK_KEY", key, "ETCD_LOCK_REV", String.valueOf(revision));
         var failure = new ChildCommand(command, environment).run(streams);
-        if (!failure.isEmpty()) {
-            throw new CtlException(CtlErrors.FAILED, "Error: " + failure);
+        if (failure.isPresent()) {
+            throw new CtlException(failure.get().exitCode(), "Error: " + failure.get().message());
         }
     }
 }

@@ -11,6 +11,7 @@ import turtlelab.etcdctl.context.SnapshotRunner;
 import turtlelab.etcdctl.display.Display;
 import turtlelab.etcdctl.display.SnapshotStatus;
 import turtlelab.etcdctl.flag.CtlException;
+import turtlelab.etcdctl.flag.FlagSpec;
 import turtlelab.etcdctl.flag.ParsedFlags;
 import turtlelab.etcdctl.http.LightJson;
 import turtlelab.etcdctl.v3.CtlErrors;
@@ -44,7 +45,8 @@ public final class SnapshotCommands {
                     INTERRUPTED,
                     "Error: snapshot must be requested to one selected node, not multiple ["
                             + String.join(" ", endpoints)
-                            + "]");
+                            + "]\nname one: --endpoints "
+                            + endpoints.getFirst());
         }
         var file = flags.args().getFirst();
         try {
@@ -72,13 +74,13 @@ public final class SnapshotCommands {
                         result.at("totalSize").number()));
     }
 
-    public void restore(ParsedFlags flags, List<String> names) {
+    public void restore(ParsedFlags flags, List<FlagSpec> known) {
         if (flags.args().size() != 1) {
             throw CtlErrors.badArguments("snapshot restore requires exactly one argument");
         }
         var args = new ArrayList<>(List.of("restore", flags.args().getFirst()));
-        for (var name : names) {
-            flags.text(name).ifPresent(value -> args.add("--" + name + "=" + value));
+        for (var flag : known) {
+            flags.text(flag.name()).ifPresent(value -> args.add("--" + flag.name() + "=" + value));
         }
         streams.err().print(turtled(args).err());
     }

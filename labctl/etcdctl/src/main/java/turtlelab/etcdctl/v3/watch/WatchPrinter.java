@@ -53,9 +53,10 @@ record WatchPrinter(Display display, StdStreams streams, Lock lock, List<String>
                         "ETCD_WATCH_KEY", GoText.quoted(pair.getKey().toByteArray()),
                         "ETCD_WATCH_VALUE", GoText.quoted(pair.getValue().toByteArray()));
         var failure = new ChildCommand(command, environment).run(streams);
-        if (!failure.isEmpty()) {
+        if (failure.isPresent()) {
             throw new CtlException(
-                    CtlErrors.FAILED, "command %s error (%s)".formatted(quotedCommand(), failure));
+                    CtlErrors.FAILED,
+                    "command %s error (%s)".formatted(quotedCommand(), failure.get().message()));
         }
     }
 
