@@ -132,6 +132,15 @@
         <directory>incidents</directory>
         <targetPath>turtlelab/labctl/teach/lesson/incidents</targetPath>
       </resource>
+      <resource>
+        <directory>launcher</directory>
+        <includes>
+          <include>download</include>
+          <include>download-tool</include>
+          <include>lock</include>
+        </includes>
+        <targetPath>turtlelab/labctl/tools</targetPath>
+      </resource>
     </resources>
     <plugins>
       <plugin>

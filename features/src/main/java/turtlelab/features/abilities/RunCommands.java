@@ -10,6 +10,7 @@ import java.util.Optional;
 import net.serenitybdd.screenplay.Ability;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.HasTeardown;
+import turtlelab.common.base.UserLocale;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.features.lab.RunSettings;
 import turtlelab.features.lab.ScenarioLabHolder;
@@ -92,6 +93,7 @@ public final class RunCommands implements Ability, HasTeardown {
         holder.lab().preventReuse(); // it may change anything
         var session = RunSettings.current().session();
         var environment = ProcessGroup.withoutClusterVariables(session.environment());
+        UserLocale.restore(environment);
         environment.putAll(holder.lab().variables());
         environment.put("FEATURE_DIR", featureFolder.toString());
         // Last, so that a real etcdctl is preferred.

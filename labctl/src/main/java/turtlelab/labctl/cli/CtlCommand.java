@@ -12,7 +12,9 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.common.tls.TlsFiles;
+import turtlelab.etcdctl.EtcdctlMain;
 import turtlelab.etcdctl.context.CtlContext;
+import turtlelab.etcdctl.v3.V3Subcommand;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.cli.membership.QuorumAddGuard;
 import turtlelab.labctl.cli.support.LabOptions;
@@ -21,6 +23,7 @@ import turtlelab.labctl.lab.FaultDaemonProcess;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Ports;
+import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.provider.CliSession;
 
 /**
@@ -33,6 +36,7 @@ import turtlelab.labctl.provider.CliSession;
         description = {
             "Without --endpoints or ETCDCTL_ENDPOINTS it connects to the current lab.",
             "In a TLS lab it presents root's certificate, unless another is given.",
+            "`snapshot save` then uses its leader.",
             "A seat overrides ETCDCTL_ENDPOINTS.",
             "Timeouts are longer while `labctl time` slows the lab.",
             "`member add` consults the quorum guard first, since a new voter counts before it runs:"
@@ -79,10 +83,31 @@ final class CtlCommand {
             return env;
         }
         LabOptions.findIn(session)
-                .map(LiveLab::endpoints)
+                .map(
+                        it ->
+                                EtcdctlMain.calls(args, V3Subcommand.SNAPSHOT_SAVE)
+                                        ? snapshotSource(it)
+                                        : it.endpoints())
                 .or(() -> session.seat().map(it -> it.host() + ":" + Ports.STANDARD.client()))
                 .ifPresent(it -> env.put(ENDPOINTS, OptionValues.url(it)));
         return env;
+    }
+
+    /** A snapshot is of one node, and the leader has applied most. */
+    private static String snapshotSource(LiveLab lab) {
+        try {
+            var status = new ClusterProbe(lab).probeRoles();
+            var responding =
+                    status.reports().stream().filter(it -> it.status().isPresent()).findFirst();
+            return lab.endpoint(
+                    status.leader()
+                            .or(() -> responding)
+                            .orElse(status.reports().getFirst())
+                            .node());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return lab.endpoints();
+        }
     }
 
     /** Adds the quorum guard and, if the target is a TLS lab, root's client certificate. */

@@ -10,6 +10,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.StdStreams;
+import turtlelab.common.base.UserLocale;
 import turtlelab.common.client.grpc.GrpcChannels;
 import turtlelab.common.discovery.dns.NameServerOverride;
 import turtlelab.common.tls.TlsFiles;
@@ -69,6 +70,12 @@ public final class Labctl implements CliSession.Source, CommandInvoker {
 
     /** Runs labctl, or etcdctl where the launcher asks for it, on this process's streams. */
     public static void main(String... args) {
+        UserLocale.findUndecoded(args)
+                .ifPresent(
+                        it -> {
+                            System.err.println((isEtcdctl() ? "Error: " : "labctl: ") + it);
+                            System.exit(ExitCodes.USAGE);
+                        });
         NameServerOverride.disableCache();
         useOwnNameServer(System.getenv().getOrDefault(NAME_SERVER, ""));
         boolean isClient = isEtcdctl() || isCtl(args);
@@ -158,19 +165,29 @@ public final class Labctl implements CliSession.Source, CommandInvoker {
             if (isEtcdctl()) {
                 return CommandRecorder.run(
                         session,
-                        Stream.concat(Stream.of(CtlCommand.NAME), Stream.of(args)).toList(),
+                        inFull(List.of(args)),
                         it -> new Labctl(it).etcdctl(List.of(args)));
             }
             var seatArgs = SeatArguments.of(session, List.of(args));
             return CommandRecorder.run(
                     seatArgs.session(),
-                    seatArgs.args(),
+                    isCtl(args)
+                            ? inFull(seatArgs.args().subList(1, seatArgs.args().size()))
+                            : seatArgs.args(),
                     it ->
                             new Labctl(it, isTopLevel)
                                     .dispatch(seatArgs.args().toArray(String[]::new)));
         } catch (LabException e) { // no such seat, or the lab's record is damaged
             return failed(e);
         }
+    }
+
+    /** An etcdctl command line as lessons and incidents record it. */
+    private List<String> inFull(List<String> args) {
+        return Stream.concat(
+                        Stream.of(CtlCommand.NAME),
+                        EtcdctlMain.complete(args, session.environment()).stream())
+                .toList();
     }
 
     private int etcdctl(List<String> args) {

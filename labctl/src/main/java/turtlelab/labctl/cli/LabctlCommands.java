@@ -44,6 +44,8 @@ import turtlelab.labctl.cli.membership.WhatIfCommand;
 import turtlelab.labctl.cli.room.RoomCommand;
 import turtlelab.labctl.cli.test.TestCommand;
 import turtlelab.labctl.cli.time.TimeCommand;
+import turtlelab.labctl.cli.tools.EnvCommand;
+import turtlelab.labctl.cli.tools.ToolsCommand;
 import turtlelab.labctl.cli.view.ViewCommand;
 
 /** The list of labctl's top-level commands. */
@@ -74,6 +76,7 @@ final class LabctlCommands {
                             "Clients",
                             CtlCommand.class,
                             EtcdutlCommand.class,
+                            EnvCommand.class,
                             KubeCommand.class,
                             CertsCommand.class),
                     group(
@@ -111,6 +114,7 @@ final class LabctlCommands {
                             "Setup",
                             InstallCommand.class,
                             UninstallCommand.class,
+                            ToolsCommand.class,
                             CompletionCommand.class,
                             VersionCommand.class,
                             HelpCommand.class));

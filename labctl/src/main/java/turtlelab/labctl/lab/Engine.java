@@ -17,27 +17,19 @@ public enum Engine {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** An error with migration steps if this data dir belongs to the other engine. */
+    /**
+     * An error with migration steps if etcd is to run on turtled's data dir. turtled checks its
+     * own.
+     */
     public Optional<String> dataDirError(Path data) {
-        var database = data.resolve("member/snap/db");
-        boolean isTurtled = Files.exists(data.resolve("member/state.mv"));
-        return switch (this) {
-            case ETCD ->
-                    Optional.of(
-                                    ("%s is the data dir of a turtled, which etcd cannot read:"
-                                         + " start turtled on it, run `etcdctl snapshot save FILE`,"
-                                         + " and create a new lab with `labctl up --engine etcd"
-                                         + " --from FILE`")
-                                            .formatted(data))
-                            .filter(_ -> isTurtled);
-            case TURTLED ->
-                    Optional.of(
-                                    ("%s is the data dir of etcd itself: move it away, and create a"
-                                                    + " new lab with `labctl up --from` and its"
-                                                    + " member/snap/db")
-                                            .formatted(data))
-                            .filter(_ -> !isTurtled && Files.exists(database));
-        };
+        if (this == TURTLED || !Files.exists(data.resolve("member/state.mv"))) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                ("%s is the data dir of a turtled, which etcd cannot read: start turtled on it, run"
+                     + " `etcdctl snapshot save FILE`, and create a new lab with `labctl up"
+                     + " --engine etcd --from FILE`")
+                        .formatted(data));
     }
 
     @Override

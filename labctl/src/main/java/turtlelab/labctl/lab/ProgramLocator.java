@@ -15,6 +15,9 @@ import turtlelab.common.labcontrol.LabSocket;
 import turtlelab.drivers.api.NodeLocation;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.labctl.tools.Tool;
+import turtlelab.labctl.tools.ToolCache;
+import turtlelab.labctl.tools.ToolVersion;
 
 /** A locator of the daemons on this machine, which also builds their start commands. */
 public final class ProgramLocator {
@@ -27,6 +30,7 @@ public final class ProgramLocator {
 
     private final Optional<Path> home;
     private final List<Path> path;
+    private final Optional<ToolCache> cache;
     private final Map<Path, EtcdBinary> inspected = new ConcurrentHashMap<>();
 
     /**
@@ -36,16 +40,27 @@ public final class ProgramLocator {
      * @param path the folders of {@code PATH}
      */
     public ProgramLocator(Optional<Path> home, List<Path> path) {
+        this(home, path, Optional.empty());
+    }
+
+    private ProgramLocator(Optional<Path> home, List<Path> path, Optional<ToolCache> cache) {
+        this.cache = cache;
         this.home = home;
         this.path = List.copyOf(path);
     }
 
-    /** Looks in this labctl's checkout, on the {@code PATH}, then beside an installed labctl. */
+    /**
+     * Looks in this labctl's checkout, on the {@code PATH}, beside an installed labctl, then in the
+     * user's cache.
+     */
     public static ProgramLocator ofThisMachine(Map<String, String> environment) {
         var folders = environment.getOrDefault("PATH", "/usr/local/bin:/usr/bin:/bin");
         var path = Stream.of(folders.split(File.pathSeparator, -1)).map(Path::of);
         var beside = installation().map(it -> it.resolveSibling("turtled/bin")).stream();
-        return new ProgramLocator(home(), Stream.concat(path, beside).toList());
+        return new ProgramLocator(
+                home(),
+                Stream.concat(path, beside).toList(),
+                Optional.of(ToolCache.of(environment)));
     }
 
     /** The folder {@code usr/lib/labctl}, if labctl runs from a package or an unpacked archive. */
@@ -124,8 +139,16 @@ public final class ProgramLocator {
                 .with(environment(lab));
     }
 
-    /** A node's etcd: a name on the {@code PATH}, or a path from the folder of the lab's file. */
+    /**
+     * A node's etcd: a version, a name on the {@code PATH}, or a path from the folder of the lab's
+     * file.
+     */
     EtcdBinary etcd(Optional<String> chosen, LabFolder folder) {
+        if (chosen.filter(ToolVersion::namesEtcd).isPresent()) {
+            return inspect(
+                    find(ToolVersion.parse(chosen.get()))
+                            .orElseThrow(() -> notInstalled(chosen.get())));
+        }
         var program =
                 chosen.map(
                                 it ->
@@ -133,6 +156,41 @@ public final class ProgramLocator {
                                                 .orElse(folder.path().resolveSibling(it)))
                         .orElseGet(this::etcd);
         return inspect(program);
+    }
+
+    /**
+     * The server of a tool at this version: from the cache, else an etcd of that version on the
+     * PATH.
+     */
+    public Optional<Path> find(ToolVersion wanted) {
+        var program = wanted.tool().program();
+        if (wanted.version().isEmpty()) {
+            return onPath(program);
+        }
+        var cached = cache.flatMap(it -> it.find(wanted).stream().findFirst().map(it::folder));
+        return cached.map(it -> it.resolve(program))
+                .or(
+                        () ->
+                                allOnPath(program)
+                                        .filter(
+                                                it ->
+                                                        wanted.tool() == Tool.ETCD
+                                                                && hasVersion(it, wanted))
+                                        .findFirst());
+    }
+
+    private boolean hasVersion(Path etcd, ToolVersion wanted) {
+        try {
+            return wanted.includes(inspect(etcd).version());
+        } catch (LabException _) {
+            return false; // one that labs do not support
+        }
+    }
+
+    /** The error for a tool that is missing, and was not downloaded. */
+    public static LabException notInstalled(String tool) {
+        return LabException.invalid(
+                "%1$s is not installed: run `labctl tools install %1$s`".formatted(tool));
     }
 
     /** The version of this etcd, asked for only once. */
@@ -193,7 +251,8 @@ public final class ProgramLocator {
                         () ->
                                 LabException.invalid(
                                         "engine etcd, but no etcd on the PATH:"
-                                                + " apt install etcd-server, or --engine turtled"));
+                                                + " --engine etcd@3.5 downloads one; or apt install"
+                                                + " etcd-server, or --engine turtled"));
     }
 
     /** The project's folder, if these are its programs. */
@@ -206,9 +265,15 @@ public final class ProgramLocator {
         return allOnPath(program).findFirst();
     }
 
-    /** All programs of this name, in the order of the {@code PATH}. */
+    /**
+     * All programs of this name, in the order of the {@code PATH}; then those of {@code labctl
+     * tools}.
+     */
     public Stream<Path> allOnPath(String program) {
-        return path.stream().map(folder -> folder.resolve(program)).filter(Files::isExecutable);
+        var cached = cache.stream().flatMap(it -> it.list().stream().map(it::folder));
+        return Stream.concat(path.stream(), cached)
+                .map(folder -> folder.resolve(program))
+                .filter(Files::isExecutable);
     }
 
     /** Whether this is our etcdctl or etcdutl, which the package may link into /usr/bin. */

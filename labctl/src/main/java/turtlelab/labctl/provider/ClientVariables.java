@@ -1,8 +1,13 @@
 package turtlelab.labctl.provider;
 
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.client.Login;
 import turtlelab.common.tls.TlsFiles;
@@ -67,5 +72,18 @@ public final class ClientVariables {
     /** The certificates and login that the variables name. */
     public static ClientCredentials credentials(Map<String, String> environment) {
         return ClientCredentials.of(files(environment).read(), Login.parse(login(environment)));
+    }
+
+    /** The PATH on which this program comes first; empty if it does already. */
+    public static Optional<String> pathWith(Path program, Map<String, String> environment) {
+        var path = environment.getOrDefault("PATH", "/usr/bin:/bin");
+        var first =
+                Stream.of(path.split(File.pathSeparator, -1))
+                        .map(it -> Path.of(it).resolve(program.getFileName()))
+                        .filter(Files::isExecutable)
+                        .findFirst();
+        return first.equals(Optional.of(program))
+                ? Optional.empty()
+                : Optional.of(program.toAbsolutePath().getParent() + File.pathSeparator + path);
     }
 }

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import turtlelab.common.flags.FlagKind;
 import turtlelab.common.text.GoDuration;
+import turtlelab.common.text.GoText;
 
 /**
  * The accepted syntax of a flag's value, and its conversion to etcd's form.
@@ -30,8 +31,7 @@ record FlagFormat(String examples, Function<String, Optional<String>> parser) {
             new FlagFormat("one line of text", text -> matching(LINE, text));
     private static final FlagFormat BOOLEAN =
             new FlagFormat("true or false", FlagFormat::parseBoolean);
-    private static final FlagFormat COUNT =
-            new FlagFormat("a whole number", text -> matching(INTEGER, text));
+    private static final FlagFormat COUNT = new FlagFormat("a whole number", FlagFormat::count);
     private static final FlagFormat BYTES =
             new FlagFormat("16M, 2GiB, or a number of bytes", FlagFormat::bytes);
     private static final FlagFormat DURATION = new FlagFormat("500ms, 10s or 1h", FlagFormat::time);
@@ -102,6 +102,19 @@ record FlagFormat(String examples, Function<String, Optional<String>> parser) {
         return String.valueOf(duration.dividedBy(unit));
     }
 
+    /** Also in Go's spellings, such as 10_000 and 0x10. */
+    private static Optional<String> count(String text) {
+        var number = GoText.parseInt(text);
+        return matching(INTEGER, text)
+                .or(
+                        () ->
+                                matching(
+                                        INTEGER,
+                                        number.isPresent()
+                                                ? String.valueOf(number.getAsLong())
+                                                : ""));
+    }
+
     private static Optional<String> matching(Pattern pattern, String text) {
         return pattern.matcher(text).matches() ? Optional.of(text) : Optional.empty();
     }
@@ -127,7 +140,7 @@ record FlagFormat(String examples, Function<String, Optional<String>> parser) {
     private static Optional<String> bytes(String text) {
         var size = SIZE.matcher(text.toLowerCase(Locale.ROOT));
         if (!size.matches()) {
-            return matching(INTEGER, text);
+            return count(text);
         }
         var unit = KILO.pow(UNITS.indexOf(size.group(2)));
         var bytes = new BigDecimal(size.group(1)).multiply(unit).toBigInteger();

@@ -22,7 +22,7 @@ class ArchitectureTest implements LayeringRules {
                     List.of("provider"),
                     List.of("fault"),
                     List.of("lab"),
-                    List.of("client", "cert"),
+                    List.of("client", "cert", "tools"),
                     List.of("setting"),
                     List.of("render"));
 

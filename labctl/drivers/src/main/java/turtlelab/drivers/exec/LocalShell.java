@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import turtlelab.common.base.StdStreams;
+import turtlelab.common.base.UserLocale;
 import turtlelab.common.text.AtomicFile;
 
 /** A thread-safe shell that runs commands on this host. */
@@ -69,10 +70,12 @@ public final class LocalShell implements Shell {
 
     @Override
     public int attach(ShellCommand command, StdStreams streams) throws InterruptedException {
+        var builder = builder(command);
+        UserLocale.restore(builder.environment());
         if (streams.areInheritable()) {
-            return start(command, builder(command).inheritIO()).waitFor();
+            return start(command, builder.inheritIO()).waitFor();
         }
-        var process = start(command, builder(command).redirectInput(DEV_NULL.toFile()));
+        var process = start(command, builder.redirectInput(DEV_NULL.toFile()));
         try {
             var reader = new ProcessOutputReader(command, process);
             var out = reader.copy(process.getInputStream(), streams.out());

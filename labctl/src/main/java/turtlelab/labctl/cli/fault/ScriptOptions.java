@@ -74,9 +74,12 @@ final class ScriptOptions {
     }
 
     String text(String name, LabOptions lab) {
-        return name.equals(RandomScript.NAME)
-                ? random(new SupportedFaults(lab.existing())).text()
-                : new ScriptCatalog(lab.session().folder()).text(name);
+        if (name.equals(RandomScript.NAME)) {
+            return random(new SupportedFaults(lab.existing())).text();
+        }
+        var catalog = new ScriptCatalog(lab.session().folder());
+        var _ = catalog.script(name); // reports the mistakes that a run would
+        return catalog.text(name);
     }
 
     private RandomScript random(SupportedFaults supported) {

@@ -15,9 +15,9 @@ import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.cli.support.ToolOffer;
 import turtlelab.labctl.dns.DnsRegistration;
 import turtlelab.labctl.fault.MachineReset;
-import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.setting.LabSettings;
@@ -89,12 +89,13 @@ final class IncidentStartCommand implements Callable<Integer> {
                         IncidentHost.sessionIn(
                                 options, options.folder())); // whatever its engine is
         var planned = plan(existing);
+        new ToolOffer(options.session()).requireEtcd(planned.lab());
         var host = IncidentHost.of(options, planned);
         var chance = new SecureRandom();
         var launcher =
                 new IncidentLauncher(
                         host,
-                        new LessonTarget(planned.lab().engine(), hasMachines(planned)),
+                        new LessonTarget(options.engineChoice(), hasMachines(planned)),
                         chance);
         var possible = wanted.stream().filter(it -> launcher.obstacle(it).isEmpty()).toList();
         if (possible.isEmpty()) {
@@ -134,7 +135,7 @@ final class IncidentStartCommand implements Callable<Integer> {
 
     /** The existing machines, or else local processes at the addresses of the lab's file. */
     private LiveLab plan(Optional<LiveLab> existing) {
-        var engine = options.requestedEngine().orElse(Engine.TURTLED);
+        var engine = options.engineChoice();
         var machines = existing.filter(IncidentStartCommand::hasMachines);
         var driver = machines.map(it -> it.lab().driver()).orElse(LocalDriver.NAME);
         if (!options.requestedDriver().orElse(driver).equals(driver)) {
@@ -146,14 +147,14 @@ final class IncidentStartCommand implements Callable<Integer> {
                                     + " --driver out, or run `vagrant up` first");
         }
         if (machines.isPresent()) {
-            return machines.get().withLab(machines.get().lab().withEngine(engine));
+            return machines.get().withLab(engine.applyTo(machines.get().lab()));
         }
         var described =
                 existing.isPresent()
                         ? options.described()
                         : options.planned(Optional.empty()).lab();
         return LiveLab.on(
-                described.withDriver(driver).withEngine(engine).withSettings(LabSettings.NONE),
+                engine.applyTo(described).withDriver(driver).withSettings(LabSettings.NONE),
                 options.folder());
     }
 

@@ -12,6 +12,7 @@ import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.labctl.cli.lesson.ExerciseFinder;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.ToolOffer;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.action.TemporaryLab;
 import turtlelab.labctl.teach.incident.IncidentLauncher;
@@ -52,6 +53,7 @@ final class IncidentTestCommand implements Callable<Integer> {
                         : names.stream()
                                 .flatMap(it -> finder.select(it, Optional.empty()).stream())
                                 .toList();
+        options.engineChoice().binary().ifPresent(new ToolOffer(options.session())::requireEtcd);
         int failed = 0;
         try (var progress = options.session().terminal().progress(options.session().streams());
                 var _ = TemporaryLab.closedAtCtrlC(progress)) {
@@ -70,12 +72,15 @@ final class IncidentTestCommand implements Callable<Integer> {
         Optional<String> failure;
         try (var temporary =
                 TemporaryLab.open(options.requestedEngine().orElse(Engine.TURTLED), HEAP, 3)) {
-            var lab = temporary.live();
+            var lab =
+                    temporary
+                            .live()
+                            .withLab(options.engineChoice().applyTo(temporary.live().lab()));
             lab.prepare(_ -> {}); // a missing engine is an error, and no reason to skip
             var launcher =
                     new IncidentLauncher(
                             IncidentHost.of(options, lab),
-                            new LessonTarget(lab.lab().engine(), false),
+                            new LessonTarget(options.engineChoice(), false),
                             new SecureRandom());
             var obstacle = launcher.obstacle(incident);
             if (obstacle.isPresent()) {

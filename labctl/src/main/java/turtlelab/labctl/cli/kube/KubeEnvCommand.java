@@ -35,6 +35,12 @@ final class KubeEnvCommand implements Callable<Integer> {
         } else {
             kube.environment()
                     .forEach((name, value) -> out.println(ClientVariables.export(name, value)));
+            var session = options.session();
+            session.context()
+                    .programLocator()
+                    .onPath("kubectl")
+                    .flatMap(it -> ClientVariables.pathWith(it, session.environment()))
+                    .ifPresent(it -> out.println(ClientVariables.export("PATH", it)));
         }
         return ExitCodes.OK;
     }

@@ -14,7 +14,10 @@ import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.TimeoutOption;
+import turtlelab.labctl.cli.support.ToolOffer;
 import turtlelab.labctl.lab.kube.KubeControlPlane;
+import turtlelab.labctl.tools.Tool;
+import turtlelab.labctl.tools.ToolVersion;
 
 /** {@code labctl kube up}. */
 @Command(
@@ -56,6 +59,12 @@ final class KubeUpCommand implements Callable<Integer> {
         }
         var lab = options.existing();
         var kube = new KubeControlPlane(lab);
+        var _ =
+                new ToolOffer(options.session())
+                        .offer(
+                                new ToolVersion(
+                                        Tool.KUBERNETES,
+                                        "")); // else the start says what is missing
         try (var progress =
                 options.session()
                         .progress("`labctl kube up` continues, `labctl kube down` removes it.")) {

@@ -23,9 +23,10 @@ import turtlelab.drivers.vagrant.VagrantDriver;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
-import turtlelab.labctl.lab.Engine;
+import turtlelab.labctl.cli.support.ToolOffer;
 import turtlelab.labctl.provider.CliSession;
 import turtlelab.labctl.teach.lesson.LessonController;
+import turtlelab.labctl.teach.lesson.LessonPrograms;
 import turtlelab.labctl.teach.lesson.LessonSession;
 import turtlelab.labctl.teach.lesson.LessonTarget;
 import turtlelab.labctl.teach.lesson.ProgressStore;
@@ -74,9 +75,8 @@ abstract class BaseLessonCommand implements Callable<Integer> {
             throw OptionValues.invalid(
                     "--driver %s: lessons run on local or vagrant".formatted(driver));
         }
-        return new LessonTarget(
-                options.requestedEngine().orElse(Engine.TURTLED),
-                driver.equals(VagrantDriver.NAME));
+        options.engineChoice().binary().ifPresent(new ToolOffer(session())::requireEtcd);
+        return new LessonTarget(options.engineChoice(), driver.equals(VagrantDriver.NAME));
     }
 
     /** The state of the running lesson, whose lab must exist. */
@@ -129,7 +129,13 @@ abstract class BaseLessonCommand implements Callable<Integer> {
     final int begin(
             RawLesson rawLesson, Optional<Path> origin, LessonTarget target, boolean replace)
             throws InterruptedException {
-        var _ = rawLesson.parse(); // reports errors with the author's file names
+        var lesson = rawLesson.parse(); // reports errors with the author's file names
+        var _ =
+                new LessonPrograms(context().programs(), lesson, target)
+                        .missingTools().stream()
+                                .allMatch(
+                                        new ToolOffer(session())
+                                                ::offer); // else the start says what is missing
         var runner = new LessonController(context());
         runner.start(finder().localize(rawLesson), origin, target, replace);
         store().dropNotice();

@@ -12,6 +12,7 @@ import turtlelab.classroom.lesson.format.InvalidLessonException;
 import turtlelab.classroom.lesson.format.LessonCatalog;
 import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.common.base.Spelling;
+import turtlelab.common.base.UserLocale;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.provider.CliSession;
@@ -84,9 +85,12 @@ public record ExerciseFinder(CliSession session, boolean findsIncidents) {
 
     /** Keeps only the text in the learner's language. */
     public RawLesson localize(RawLesson files) {
+        var variables = session.environment();
         var locale =
-                Stream.of("LC_ALL", "LC_MESSAGES", "LANG")
-                        .map(it -> session.environment().getOrDefault(it, ""))
+                Stream.of(
+                                UserLocale.lcAll(variables),
+                                variables.getOrDefault("LC_MESSAGES", ""),
+                                variables.getOrDefault("LANG", ""))
                         .filter(it -> !it.isEmpty())
                         .findFirst();
         return files.localized(locale.orElse("").replaceFirst("[^a-z].*", ""));

@@ -111,7 +111,7 @@ final class LessonTestCommand extends BaseLessonCommand {
                         () -> context.showProgress("labctl: interrupted. Cleaning up."))) {
             try {
                 var start = new ArrayList<>(candidate.args());
-                start.add("--engine=" + chosenTarget().engine());
+                start.add("--engine=" + chosenTarget().choice());
                 failure = tester.findDefect(candidate.lesson(), start);
             } finally {
                 cleanUp(folder);

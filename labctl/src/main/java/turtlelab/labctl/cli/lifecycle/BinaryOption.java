@@ -4,7 +4,9 @@ import java.util.List;
 import picocli.CommandLine.Option;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.cli.support.ToolOffer;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LiveLab;
@@ -15,8 +17,20 @@ final class BinaryOption {
     @Option(
             names = "--binary",
             paramLabel = "FILE",
-            description = "The etcd to run, 3.4 to 3.7 (at first: the one on the PATH).")
+            description =
+                    "The etcd to run, 3.4 to 3.7, or etcd@VERSION (at first: the one on the PATH).")
     private String binary = "";
+
+    /** Takes the version that {@code --engine} names, and offers to download it. */
+    void resolve(LabOptions options) {
+        var named = options.engineChoice().binary();
+        if (named.isPresent() && isGiven() && !named.get().equals(binary)) {
+            throw OptionValues.invalid(
+                    "--engine %s names a program too: leave out --binary".formatted(named.get()));
+        }
+        binary = named.orElse(binary);
+        new ToolOffer(options.session()).requireEtcd(binary);
+    }
 
     boolean isGiven() {
         return !binary.isEmpty();

@@ -41,12 +41,16 @@ abstract class NodeLifecycleCommand implements Callable<Integer> {
     public final Integer call() throws InterruptedException {
         var lab = options.existing();
         var nodes = NodeArguments.named(lab, names);
+        prepare(options);
         try (var progress = options.session().progress(interruptHint)) {
             options.updateHeap(lab, progress);
             act(lab, nodes, progress, timeout.limit(lab));
         }
         return ExitCodes.OK;
     }
+
+    /** Runs before the progress display, and so may ask the user. */
+    void prepare(LabOptions labOptions) {}
 
     abstract void act(LiveLab lab, List<NodeSpec> nodes, ProgressReporter progress, Duration limit)
             throws InterruptedException;

@@ -9,6 +9,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.SetOptions;
 import turtlelab.labctl.lab.LabEngine;
 import turtlelab.labctl.lab.LiveLab;
@@ -25,14 +26,14 @@ import turtlelab.labctl.render.ProgressReporter;
         description =
                 "Returns when they are healthy; the timeout applies to stopping and starting"
                     + " separately. Settings from --set persist, for all nodes or for the named"
-                    + " ones. With --binary it is a rolling upgrade: one node at a time, the leader"
-                    + " last.",
+                    + " ones. With --binary or a version in --engine it is a rolling upgrade: one"
+                    + " node at a time, the leader last.",
         footer = {
             "%nExamples:",
             "  labctl restart",
             "  labctl restart turtle1",
             "  labctl restart --set quota-backend-bytes=1G",
-            "  labctl restart --binary etcd-v3.5.30/etcd"
+            "  labctl restart --engine etcd@3.6"
         })
 public final class RestartCommand extends NodeLifecycleCommand {
 
@@ -46,6 +47,11 @@ public final class RestartCommand extends NodeLifecycleCommand {
 
     public RestartCommand() {
         super("`labctl up` starts what does not run, `labctl status` shows it.");
+    }
+
+    @Override
+    void prepare(LabOptions labOptions) {
+        binary.resolve(labOptions);
     }
 
     @Override

@@ -8,6 +8,7 @@ import turtlelab.drivers.Drivers;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.SetOptions;
+import turtlelab.labctl.cli.support.ToolOffer;
 import turtlelab.labctl.lab.Lab;
 
 /** The options that, with {@code lab.yaml}, describe a temporary lab. */
@@ -43,6 +44,9 @@ public final class TemporaryLabOptions {
             }
         }
         lab = set.withSettings(lab.withTls(tls || lab.tls()), lab.nodes());
-        return binary.applyTo(lab, lab.nodes(), options.session());
+        binary.resolve(options);
+        lab = binary.applyTo(lab, lab.nodes(), options.session());
+        new ToolOffer(options.session()).requireEtcd(lab);
+        return lab;
     }
 }

@@ -19,6 +19,7 @@ import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.SetOptions;
 import turtlelab.labctl.cli.support.StatusPrinter;
 import turtlelab.labctl.cli.support.TimeoutOption;
+import turtlelab.labctl.cli.support.ToolOffer;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.RelayMode;
@@ -42,7 +43,8 @@ import turtlelab.labctl.provider.LabProvider;
             "%nExamples:",
             "  labctl up                          three nodes running turtled",
             "  labctl up 5 --engine etcd          five nodes running the real etcd",
-            "  labctl up --from backup.db         with the data of a snapshot",
+            "  labctl up --engine etcd@3.6        that release, downloaded if need be",
+            "  labctl up --from backup.db          with the data of a snapshot",
             "  labctl up --set quota-backend-bytes=16M"
         })
 public final class UpCommand implements Callable<Integer> {
@@ -101,11 +103,13 @@ public final class UpCommand implements Callable<Integer> {
         if (tls) {
             CertificateIssuer.warmUp();
         }
+        binary.resolve(options);
         var lab =
                 binary.toCreate(
                         set.toCreate(secured(options.toCreate(count.or(nodes)))),
                         options.session());
         var session = options.session();
+        new ToolOffer(session).requireEtcd(lab.lab());
         try (var progress = session.progress(INTERRUPT_HINT)) {
             options.updateHeap(lab, progress);
             SetOptions.warnings(lab.lab(), session.environment()).forEach(progress::note);

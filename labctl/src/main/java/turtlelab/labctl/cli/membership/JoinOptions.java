@@ -92,7 +92,7 @@ final class JoinOptions {
     @Option(
             names = {"-logtostderr", "--logtostderr", "-alsologtostderr", "--alsologtostderr"},
             hidden = true)
-    boolean logged;
+    boolean[] logged = {};
 
     @Option(
             names = {
@@ -106,7 +106,7 @@ final class JoinOptions {
                 "--log_backtrace_at"
             },
             hidden = true)
-    @Nullable String ignored;
+    List<String> ignored = List.of();
 
     /** The number of discovery methods given as flags; each overrides the environment. */
     int methodCount() {

@@ -14,6 +14,7 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.local.LocalDriver;
 import turtlelab.drivers.vagrant.VagrantDriver;
 import turtlelab.labctl.lab.Engine;
+import turtlelab.labctl.lab.EngineChoice;
 import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
@@ -50,8 +51,10 @@ public final class LabOptions {
     @Option(
             names = "--engine",
             paramLabel = "NAME",
-            description = "What nodes run: ${COMPLETION-CANDIDATES}.")
-    private @Nullable Engine engine;
+            converter = EngineNames.class,
+            completionCandidates = EngineNames.class,
+            description = "What nodes run: turtled, etcd, or etcd@VERSION.")
+    private @Nullable EngineChoice engine;
 
     private @Nullable CliSession explicitSession;
     private boolean hasWarned;
@@ -75,7 +78,12 @@ public final class LabOptions {
 
     /** The engine that the command line names. */
     public Optional<Engine> requestedEngine() {
-        return Optional.ofNullable(engine);
+        return Optional.ofNullable(engine).map(EngineChoice::engine);
+    }
+
+    /** The same with its version; turtled if it names none. */
+    public EngineChoice engineChoice() {
+        return Objects.requireNonNullElse(engine, EngineChoice.TURTLED);
     }
 
     /** The driver that the command line names. */
@@ -208,7 +216,7 @@ public final class LabOptions {
         var lab = location().lab();
         var own = machines.contains(lab.driver()) ? LocalDriver.NAME : lab.driver();
         return lab.withDriver(Objects.requireNonNullElse(driver, own))
-                .withEngine(Objects.requireNonNullElse(engine, lab.engine()));
+                .withEngine(requestedEngine().orElse(lab.engine()));
     }
 
     /** The lab's state folder, whether or not the lab exists. */

@@ -58,7 +58,7 @@ record SnapshotTool(LiveLab lab, Path file, long bumpedRevisions) {
     /** The database of a stopped etcd has no checksum. A truncated snapshot also lacks pages. */
     private boolean hasChecksum() {
         try {
-            return Files.size(file) % BLOCK == CHECKSUM;
+            return Files.isRegularFile(file) && Files.size(file) % BLOCK == CHECKSUM;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

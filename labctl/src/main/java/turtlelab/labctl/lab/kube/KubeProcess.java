@@ -30,9 +30,7 @@ record KubeProcess(String name, Path home) {
                 .orElseThrow(
                         () ->
                                 LabException.invalid(
-                                        ("no %s on the PATH: get it (for Linux only) from"
-                                             + " https://kubernetes.io/releases/download/, or from"
-                                             + " conda-forge's package kubernetes-server")
+                                        "no %s on the PATH: run `labctl tools install kubernetes` (for Linux only)"
                                                 .formatted(name)));
     }
 

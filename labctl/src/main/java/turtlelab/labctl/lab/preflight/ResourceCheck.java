@@ -48,8 +48,7 @@ public record ResourceCheck(Engine engine, String heap, Path folder, Path proc) 
         // Files.getFileStore fails in a chroot, whose root is no mount point.
         var volume = there.toFile();
         if (volume.getTotalSpace() == 0) {
-            return Diagnostic.problem(
-                    "disk: cannot inspect " + there, "check the folder's permissions");
+            return Diagnostic.note("disk: free space unknown at " + there, "see `df -h`");
         }
         long free = volume.getUsableSpace();
         var what = "disk: %s free at %s".formatted(SizeFormat.of(free), there);

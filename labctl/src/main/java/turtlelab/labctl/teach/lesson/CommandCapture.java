@@ -85,7 +85,7 @@ public final class CommandCapture {
             return streams; // the next check hits the same error and reports it
         }
         return Collections.disjoint(RecordedCommand.beforeKeys(args), INTERACTIVE)
-                ? new StdStreams(streams.in(), tee.wrap(streams.out()), tee.wrap(streams.err()))
+                ? streams.wrap(tee::wrap)
                 : streams;
     }
 

@@ -17,6 +17,7 @@ import turtlelab.classroom.lesson.check.ObservedLab;
 import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.fault.FaultStore;
+import turtlelab.labctl.lab.EngineChoice;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.teach.canary.SharedFile;
 
@@ -66,7 +67,9 @@ public final class IncidentExercise {
     private static void migrate(IncidentStore incidents, IncidentAttempt attempt, LiveLab lab) {
         var files = incidents.builtIn(attempt.name());
         var store = incidents.exercise();
-        var target = new LessonTarget(lab.lab().engine(), lab.driver() instanceof MachineDriver);
+        var target =
+                new LessonTarget(
+                        EngineChoice.of(lab.lab().engine()), lab.driver() instanceof MachineDriver);
         store.begin(
                 files,
                 Optional.empty(),

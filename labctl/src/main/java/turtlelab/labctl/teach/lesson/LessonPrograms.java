@@ -1,6 +1,8 @@
 package turtlelab.labctl.teach.lesson;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +16,7 @@ import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.EtcdBinary;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
+import turtlelab.labctl.tools.ToolVersion;
 
 /** The programs that a lesson uses on this machine. */
 public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget target) {
@@ -28,8 +31,7 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
                 && !lesson.isIncident()
                 && locator.onPath("etcd").isEmpty()) {
             return Optional.of(
-                    "there is no etcd on the PATH: apt install etcd-server, or pass --engine"
-                            + " turtled");
+                    "there is no etcd on the PATH: pass --engine etcd@3.5, or --engine turtled");
         }
         return lesson.needs().stream()
                 .sorted()
@@ -53,6 +55,25 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
                 .filter(it -> it != count)
                 .findFirst()
                 .map(it -> advice.formatted(it, count, it));
+    }
+
+    /** The releases whose installation would meet the lesson's unmet needs. */
+    public List<ToolVersion> missingTools() {
+        var names = new ArrayList<String>();
+        if (lacks(LessonRequirement.KUBERNETES)) {
+            names.add("kubernetes");
+        }
+        if (lacks(LessonRequirement.ETCD_UPGRADE)) {
+            names.add("etcd@3.4");
+        }
+        if (lacks(LessonRequirement.ETCD_UPGRADE) || lacks(LessonRequirement.REVISION_BUMP)) {
+            names.add("etcd@3.5");
+        }
+        return names.stream().map(ToolVersion::parse).toList();
+    }
+
+    private boolean lacks(LessonRequirement need) {
+        return lesson.needs().contains(need) && !isMet(need);
     }
 
     private boolean suitsMachines() {
@@ -80,14 +101,13 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
             case TURTLED, LOCAL -> "it needs features that only turtled has: pass --engine turtled";
             case RESTORE -> "there is no etcdutl or etcdctl beside etcd: apt install etcd-client";
             case REVISION_BUMP ->
-                    "it needs etcd 3.5.10 or later with its etcdutl: add their folder to the PATH,"
-                            + " or pass --engine turtled";
+                    "it needs etcd 3.5.10 or later with its etcdutl: pass --engine etcd@3.5, or"
+                            + " --engine turtled";
             case KUBERNETES ->
-                    "it needs kube-apiserver and kubectl on the PATH: see"
-                            + " https://kubernetes.io/releases/download/";
+                    "it needs kube-apiserver and kubectl: run `labctl tools install kubernetes`";
             case ETCD_UPGRADE ->
-                    "it needs two consecutive minor versions of etcd, such as 3.4 and 3.5: add both"
-                            + " folders to the PATH";
+                    "it needs two consecutive minor versions of etcd: run `labctl tools install"
+                            + " etcd@3.4 etcd@3.5`";
         };
     }
 
@@ -100,7 +120,9 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
         if (lesson.needs().contains(LessonRequirement.ETCD_UPGRADE)) {
             return upgrade().stream().map(EtcdBinary::path).findFirst();
         }
-        return locator.allOnPath("etcd")
+        var named = target.choice().binary().map(ToolVersion::parse).map(locator::find);
+        return named.map(Optional::stream)
+                .orElseGet(() -> locator.allOnPath("etcd"))
                 .filter(
                         it ->
                                 !lesson.needs().contains(LessonRequirement.REVISION_BUMP)
@@ -132,7 +154,17 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
 
     /** etcd's own client; empty if only ours is installed. */
     Optional<Path> realEtcdctl() {
-        return locator.allOnPath("etcdctl").filter(it -> !ProgramLocator.isBundled(it)).findFirst();
+        var own =
+                target.choice()
+                        .binary()
+                        .flatMap(_ -> etcd())
+                        .map(it -> it.resolveSibling("etcdctl"))
+                        .filter(Files::isExecutable);
+        return own.isPresent()
+                ? own
+                : locator.allOnPath("etcdctl")
+                        .filter(it -> !ProgramLocator.isBundled(it))
+                        .findFirst();
     }
 
     /** The restore tool of the nodes' etcd; empty for turtled. */
@@ -143,7 +175,7 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
     /** The placeholders that name programs. */
     Map<String, String> placeholders() {
         var values = new HashMap<String, String>();
-        values.put("engine", target.engine().id());
+        values.put("engine", target.choice().toString());
         values.put("etcdutl", etcdutlAsTyped());
         newerEtcd()
                 .ifPresent(

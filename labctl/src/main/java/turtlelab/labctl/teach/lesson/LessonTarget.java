@@ -2,17 +2,22 @@ package turtlelab.labctl.teach.lesson;
 
 import turtlelab.classroom.lesson.LessonSetup;
 import turtlelab.labctl.lab.Engine;
+import turtlelab.labctl.lab.EngineChoice;
 
 /**
  * Where a learner runs lessons.
  *
- * @param engine for labs whose lesson does not choose one
+ * @param choice for labs whose lesson does not choose an engine
  * @param onMachines whether the existing Vagrant machines are used
  */
-public record LessonTarget(Engine engine, boolean onMachines) {
-    public static final LessonTarget DEFAULT = new LessonTarget(Engine.TURTLED, false);
+public record LessonTarget(EngineChoice choice, boolean onMachines) {
+    public Engine engine() {
+        return choice.engine();
+    }
 
     Engine engineOf(LessonSetup setup) {
-        return setup.engine().isEmpty() ? engine : setup.needsEtcd() ? Engine.ETCD : Engine.TURTLED;
+        return setup.engine().isEmpty()
+                ? engine()
+                : setup.needsEtcd() ? Engine.ETCD : Engine.TURTLED;
     }
 }

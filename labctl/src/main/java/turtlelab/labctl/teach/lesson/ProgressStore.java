@@ -21,6 +21,7 @@ import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.common.text.AtomicFile;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.labctl.lab.Engine;
+import turtlelab.labctl.lab.EngineChoice;
 import turtlelab.labctl.lab.LabFolder;
 
 /**
@@ -87,7 +88,10 @@ public final class ProgressStore {
     /** Where the latest lesson ran. */
     public LessonTarget target() {
         return new LessonTarget(
-                read("engine").equals(Optional.of(Engine.ETCD.id())) ? Engine.ETCD : Engine.TURTLED,
+                read("engine")
+                        .filter(it -> it.startsWith(Engine.ETCD.id()))
+                        .map(EngineChoice::parse)
+                        .orElse(EngineChoice.TURTLED),
                 read("machines").equals(Optional.of("true")));
     }
 
@@ -120,7 +124,7 @@ public final class ProgressStore {
     void begin(
             RawLesson rawLesson, Optional<Path> origin, LessonTarget target, LessonProgress first) {
         clear();
-        write("engine", target.engine().id());
+        write("engine", target.choice().toString());
         write("machines", String.valueOf(target.onMachines()));
         rawLesson.files().forEach(this::write);
         write("folder", rawLesson.folder());

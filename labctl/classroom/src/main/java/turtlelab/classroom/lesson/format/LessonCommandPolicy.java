@@ -4,6 +4,7 @@ import static turtlelab.classroom.lesson.format.LessonFlagPolicy.words;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The allow list of a lesson's commands: they start no other program and stay in their scope. */
 public record LessonCommandPolicy(LessonScope scope) {
@@ -75,6 +76,14 @@ public record LessonCommandPolicy(LessonScope scope) {
     private boolean checkEtcdctl(List<String> operands, List<String> args) {
         var verb = operands.isEmpty() ? "help" : operands.getFirst();
         require(ETCDCTL.contains(verb), verb);
+        // etcdctl completes a word, and the checks below go by whole ones.
+        var second = operands.size() > 1 ? operands.get(1) : "";
+        if (verb.matches("snapshot|lease")
+                && !second.isEmpty()
+                && Stream.of("restore", "keep-alive")
+                        .anyMatch(it -> it.startsWith(second) && !it.equals(second))) {
+            throw new RefusedLineException("write '%s' in full".formatted(second));
+        }
 
         switch (verb) {
             case "lock" -> require(operands.size() <= 2, verb); // more would be a program

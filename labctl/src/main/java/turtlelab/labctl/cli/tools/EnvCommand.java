@@ -1,0 +1,68 @@
+package turtlelab.labctl.cli.tools;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import turtlelab.common.base.Json;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.lab.EtcdBinary;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.provider.ClientVariables;
+import turtlelab.labctl.tools.Tool;
+import turtlelab.labctl.tools.ToolVersion;
+
+/** {@code labctl env}. */
+@Command(
+        name = "env",
+        header = "Print the variables that point etcdctl at the lab.",
+        description =
+                "For a shell: eval \"$(labctl env)\". It exports the endpoints, in a TLS lab root's"
+                    + " certificate, and a PATH that begins with the etcdctl of the lab's etcd. For"
+                    + " turtled that is etcd 3.5's, if it is installed.",
+        footer = {"%nExamples:", "  labctl env", "  labctl env --json"})
+public final class EnvCommand implements Callable<Integer> {
+    private static final List<String> TLS_VARIABLES =
+            List.of("ETCDCTL_CACERT", "ETCDCTL_CERT", "ETCDCTL_KEY");
+
+    @Mixin private final LabOptions options = new LabOptions();
+
+    @Option(names = "--json", description = "Print JSON.")
+    private boolean json;
+
+    @Override
+    public Integer call() {
+        var lab = options.existing();
+        var environment = options.session().environment();
+        var variables = ClientVariables.of(lab);
+        variables.keySet().removeIf(it -> !it.startsWith("ETCDCTL_"));
+        findEtcdctl(lab)
+                .flatMap(it -> ClientVariables.pathWith(it, environment))
+                .ifPresent(it -> variables.put("PATH", it));
+        var out = options.session().streams().out();
+        if (json) {
+            out.println(Json.write(variables));
+            return ExitCodes.OK;
+        }
+        variables.forEach((name, value) -> out.println(ClientVariables.export(name, value)));
+        // Those of an earlier lab would turn TLS on.
+        TLS_VARIABLES.stream()
+                .filter(it -> environment.containsKey(it) && !variables.containsKey(it))
+                .forEach(it -> out.println("unset " + it));
+        return ExitCodes.OK;
+    }
+
+    private static Optional<Path> findEtcdctl(LiveLab lab) {
+        return lab.engine()
+                .etcd(lab.lab().nodes().getFirst())
+                .map(EtcdBinary::path)
+                .or(() -> lab.programs().find(new ToolVersion(Tool.ETCD, "3.5")))
+                .map(it -> it.resolveSibling("etcdctl"))
+                .filter(Files::isExecutable);
+    }
+}

@@ -1,0 +1,130 @@
+package turtlelab.labctl.tools;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import turtlelab.common.base.StdStreams;
+import turtlelab.drivers.exec.FileTree;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.exec.LocalShell;
+import turtlelab.drivers.exec.ShellCommand;
+
+/**
+ * An installer of releases, by the scripts that also download the JDK. They ask, and show progress.
+ */
+public record ToolInstaller(Map<String, String> environment, StdStreams streams) {
+    public static final String CONSENT = "TURTLE_TOOLS_DOWNLOAD";
+
+    private static final String MIRROR = "TURTLE_TOOLS_MIRROR";
+    private static final List<String> SCRIPTS = List.of("download-tool", "download", "lock");
+    private static final int NO_CONSENT = 3;
+
+    /**
+     * Installs an exact release; returns false without the user's consent.
+     *
+     * @param from the URL of a mirror, or the absolute path of a folder or of etcd's archive; empty
+     *     for the default
+     * @throws LabException if it fails, which leaves nothing installed
+     */
+    public boolean install(ToolVersion release, String from) throws InterruptedException {
+        var files =
+                release.tool()
+                        .files(
+                                release.version(),
+                                os(System.getProperty("os.name")),
+                                arch(System.getProperty("os.arch")));
+        var source = from.isEmpty() ? environment.getOrDefault(MIRROR, "") : from;
+        var args =
+                new ArrayList<>(
+                        List.of(
+                                ToolCache.of(environment).folder(release).toString(),
+                                release.tool().program()));
+        for (var file : files) {
+            args.addAll(locate(release.tool(), file, source));
+        }
+        int exit = run(args);
+        if (exit != 0 && exit != NO_CONSENT) {
+            throw LabException.unavailable(release + " was not installed");
+        }
+        return exit == 0;
+    }
+
+    /**
+     * A file and its checksums. Local ones are in one folder; a checksum that is not, is fetched.
+     */
+    private static List<String> locate(Tool tool, Tool.ReleaseFile file, String source) {
+        if (source.isEmpty() || source.matches("https?://.+")) {
+            var base =
+                    (source.isEmpty() ? tool.releaseUrl() : source).replaceFirst("/+$", "") + "/";
+            return List.of(base + file.path(), base + file.checksums());
+        }
+        var local = Path.of(source);
+        if (!Files.isDirectory(local) && (tool != Tool.ETCD || !Files.exists(local))) {
+            throw LabException.invalid(
+                    "%s is neither a URL, a folder nor etcd's archive".formatted(source));
+        }
+        var found =
+                (Files.isDirectory(local)
+                                ? local.resolve(Path.of(file.path()).getFileName())
+                                : local)
+                        .toAbsolutePath();
+        var checksums = found.resolveSibling(Path.of(file.checksums()).getFileName());
+        return List.of(
+                found.toString(),
+                Files.exists(checksums)
+                        ? checksums.toString()
+                        : tool.releaseUrl() + "/" + file.checksums());
+    }
+
+    private int run(List<String> args) throws InterruptedException {
+        try {
+            var folder = Files.createTempDirectory("labctl-download");
+            try {
+                for (var name : SCRIPTS) {
+                    try (var script = ToolInstaller.class.getResourceAsStream(name)) {
+                        Files.copy(Objects.requireNonNull(script, name), folder.resolve(name));
+                    }
+                }
+                var command =
+                        new ArrayList<>(
+                                List.of("/bin/sh", folder.resolve(SCRIPTS.getFirst()).toString()));
+                command.addAll(args);
+                return new LocalShell(Duration.ZERO)
+                        .attach(ShellCommand.of(command).with(environment), streams);
+            } finally {
+                FileTree.remove(folder);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static String os(String name) {
+        return switch (name) {
+            case "Linux" -> "linux";
+            case "Mac OS X" -> "darwin";
+            default -> throw unsupported(name);
+        };
+    }
+
+    static String arch(String name) {
+        return switch (name) {
+            case "amd64", "x86_64" -> "amd64";
+            case "aarch64" -> "arm64";
+            case "ppc64le", "s390x" -> name;
+            default -> throw unsupported(name);
+        };
+    }
+
+    private static LabException unsupported(String platform) {
+        return LabException.invalid(
+                "there is no release for %s: build the program, and put it on the PATH"
+                        .formatted(platform));
+    }
+}
