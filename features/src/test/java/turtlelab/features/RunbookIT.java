@@ -35,6 +35,11 @@ class RunbookIT {
         follow("maintenance", "turtled", bundled(), bundled());
     }
 
+    @Test
+    void commonSlipsGetTheirHints() throws Exception {
+        follow("slips", "turtled", bundled(), bundled());
+    }
+
     @Tag(LongTags.ETCD_35)
     @ParameterizedTest
     @MethodSource("combinations")

@@ -20,6 +20,8 @@ enum BlockRequirement {
     MAVEN,
     /** Real etcd. */
     ETCD,
+    /** etcd 3.4, etcd 3.5 and Kubernetes, which labctl would offer to download. */
+    RELEASES,
     PATRONI;
 
     /** The system property that lists the requirements to opt in to. */
@@ -38,7 +40,7 @@ enum BlockRequirement {
             case ROOT -> Drivers.unmetRequirement(NetnsDriver.NAME, environment);
             case ETCD -> HostTools.findMissing(environment, "etcd");
             case PATRONI -> HostTools.findMissing(environment, "patroni");
-            case DOCKER, MACHINES, MAVEN ->
+            case DOCKER, MACHINES, MAVEN, RELEASES ->
                     List.of(System.getProperty(OPT_IN_PROPERTY, "").split("\\W+"))
                                     .contains(toString())
                             ? Optional.empty()

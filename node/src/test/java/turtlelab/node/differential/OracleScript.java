@@ -10,9 +10,12 @@ import java.util.stream.Collectors;
 /**
  * A recorded session: blocks of a request, a line of dashes, and real etcd's response. A
  * deliberately different response of ours follows {@code ---- turtled: REASON}; the reason is the
- * beginning of a cell in {@code docs/reference/differences-from-etcd.md}.
+ * beginning of a cell in {@code docs/reference/differences-from-etcd.md}, or {@link #AS_3_5}.
  */
 record OracleScript(List<Block> blocks) {
+    /** The reason for a response in which only the recorded etcd 3.4 differs. */
+    static final String AS_3_5 = "as 3.5";
+
     private static final String DASHES = "----";
     private static final String OURS = "---- turtled: ";
 
@@ -86,6 +89,19 @@ record OracleScript(List<Block> blocks) {
             }
         }
         return unknown;
+    }
+
+    /** The blocks that etcd 3.5 played as ours despite a documented difference, or the reverse. */
+    List<String> wrongReasons(List<String> played) {
+        var wrong = new ArrayList<String>();
+        for (int i = 0; i < blocks.size(); i++) {
+            var block = blocks.get(i);
+            boolean isOurs = played.get(i).equals(block.shown(block.expected(false)));
+            if (block.difference().filter(it -> it.reason().equals(AS_3_5) != isOurs).isPresent()) {
+                wrong.add(played.get(i));
+            }
+        }
+        return wrong;
     }
 
     /** Where the blocks that were played differ from the script. */

@@ -75,10 +75,10 @@ class V3ScriptIT {
         var script = OracleScript.parse(read(name));
         try (var etcd = OracleServer.start(program.toString(), folder);
                 var scriptRunner = new OracleScriptRunner(etcd)) {
+            var played = script.play(withoutGateway(scriptRunner), true);
+            assertThat(script.wrongReasons(played)).allMatch(it -> it.contains(NOT_COMPARED));
             var differing =
-                    script
-                            .unknownResponses(script.play(withoutGateway(scriptRunner), true))
-                            .stream()
+                    script.unknownResponses(played).stream()
                             .filter(it -> !it.contains(NOT_COMPARED))
                             .collect(Collectors.joining("\n"));
             if (Boolean.getBoolean("v3.record")) {
@@ -123,7 +123,8 @@ class V3ScriptIT {
         var reasons =
                 blocks().stream()
                         .flatMap(block -> block.difference().stream())
-                        .map(OracleScript.Difference::reason);
+                        .map(OracleScript.Difference::reason)
+                        .filter(it -> !it.equals(OracleScript.AS_3_5));
         assertThat(reasons).isNotEmpty().allSatisfy(reason -> assertThat(book).contains(reason));
     }
 
