@@ -55,7 +55,9 @@ final class RegisterChecker {
         if (reply.wrote() || !reply.succeeded()) {
             request.writes().forEach(it -> addWrite(it, operation, line));
         }
-        if (request.verb() != OpRequest.Type.SERIALIZABLE && request.revision() == 0) {
+        if (request.verb() != OpRequest.Type.SERIALIZABLE
+                && request.verb() != OpRequest.Type.READ_REWRITTEN
+                && request.revision() == 0) {
             for (var pair : reply.seen()) {
                 if (!OpRequest.isLockKey(pair.key())) {
                     zone(pair.key(), pair.value()).add(operation, line);

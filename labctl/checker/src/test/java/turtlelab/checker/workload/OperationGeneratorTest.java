@@ -108,6 +108,7 @@ class OperationGeneratorTest {
 
     private static boolean isDestructive(OpRequest request) {
         return request.verb() == OpRequest.Type.COMPACT
+                || request.verb() == OpRequest.Type.REWRITE
                 || request.verb() == OpRequest.Type.DEFRAGMENT
                 || (request.revision() > 0 && !request.writes().isEmpty());
     }

@@ -1,5 +1,6 @@
 package turtlelab.node.app.snapshot;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
