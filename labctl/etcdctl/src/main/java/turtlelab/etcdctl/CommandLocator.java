@@ -36,12 +36,11 @@ final class CommandLocator {
 
     private static List<Integer> locate(List<String> args) {
         var plain = positionsOfWords(args, List.of());
-        if (commandAt(args, plain).isPresent()) {
-            return plain;
-        }
+        var plainCommand = commandAt(args, plain);
         for (var command : V3Subcommand.values()) {
             var positions = positionsOfWords(args, command.flags());
-            if (commandAt(args, positions).equals(Optional.of(command))) {
+            var wanted = Optional.of(command);
+            if (!plainCommand.equals(wanted) && commandAt(args, positions).equals(wanted)) {
                 return positions;
             }
         }

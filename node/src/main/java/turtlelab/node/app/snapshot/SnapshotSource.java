@@ -14,6 +14,7 @@ import turtlelab.node.consensus.wal.FileLogDirectory;
 import turtlelab.node.consensus.wal.WalSummary;
 import turtlelab.node.discovery.DataDirValidator;
 import turtlelab.node.snapshot.SnapshotExport;
+import turtlelab.node.snapshot.etcd.EtcdContent;
 import turtlelab.node.storage.StateFileSummary;
 import turtlelab.node.storage.Storage;
 import turtlelab.node.storage.files.DiskFolder;
@@ -71,7 +72,7 @@ record SnapshotSource(Path file, List<String> warnings, Optional<Path> temporary
             throw new IOException(member + " holds no data yet");
         }
         var file = work.resolve("snapshot.db");
-        try (var storage = Storage.open(copy);
+        try (var storage = open(copy);
                 var snapshot = storage.snapshot(storage.metadata());
                 var out =
                         FileChannel.open(
@@ -93,6 +94,12 @@ record SnapshotSource(Path file, List<String> warnings, Optional<Path> temporary
                 file,
                 isComplete ? List.of() : List.of(warning.formatted(member, applied)),
                 Optional.of(work));
+    }
+
+    private static Storage open(Path copy) throws IOException {
+        var storage = Storage.open(copy);
+        EtcdContent.createMissingTables(storage);
+        return storage;
     }
 
     /** A read-only copy has no process to keep out. */

@@ -3,6 +3,7 @@ package turtlelab.node.snapshot.etcd;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.bolt.BoltSink;
 import turtlelab.node.bolt.BoltWriter;
@@ -41,6 +42,12 @@ public final class EtcdContent implements BoltWriter.Content {
     /** The caller keeps ownership of the snapshot. */
     public EtcdContent(StateSnapshotReader snapshot) {
         this.snapshot = snapshot;
+    }
+
+    /** Creates the tables that a state lacks on which no node has run yet. */
+    public static void createMissingTables(Storage storage) {
+        Stream.concat(SMALL.stream(), Stream.of(KvTables.REVISIONS, LeaseStore.TABLE))
+                .forEach(storage::table);
     }
 
     @Override
