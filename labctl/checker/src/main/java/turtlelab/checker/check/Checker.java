@@ -71,7 +71,13 @@ public final class Checker {
         var results = results(locks, allowed::add);
         var examples =
                 Stream.concat(
-                        allowed.stream(), results.stream().flatMap(it -> it.violations().stream()));
+                        allowed.stream(),
+                        results.stream()
+                                .flatMap(
+                                        it ->
+                                                Stream.concat(
+                                                        it.violations().stream(),
+                                                        it.first().stream())));
         return new CheckVerdict(
                 timelineBuilder.build(Objects.requireNonNull(begin)),
                 timelineBuilder.faultsHadEffect(),

@@ -102,7 +102,13 @@ final class RegisterChecker {
             if (zone.firstEnd < zone.written) {
                 collector.violation(
                         AnomalyKind.UNWRITTEN_VALUE,
-                        "A value of %s was read before any client had written it.".formatted(key),
+                        (zone.writerLine != 0 && zone.written == Long.MAX_VALUE
+                                        ? "A value of %s was read, although its write was reported"
+                                                + " as failed."
+                                        : "A value of %s was read before any client had written"
+                                                + " it.")
+                                .formatted(key),
+                        zone.writerLine,
                         zone.firstLine);
             } else if (begun > 0 && forward.get(begun - 1).lastStart > zone.firstEnd) {
                 var old = forward.get(begun - 1);

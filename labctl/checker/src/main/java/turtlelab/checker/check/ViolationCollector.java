@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import turtlelab.checker.result.AnomalyKind;
 import turtlelab.checker.result.CheckResult;
@@ -17,6 +18,7 @@ final class ViolationCollector {
     private final Guarantee guarantee;
     private final Map<AnomalyKind, Counterexample> examples = new EnumMap<>(AnomalyKind.class);
     private long cases;
+    private Optional<Counterexample> first = Optional.empty();
     private long violations;
     private String inconclusiveReason = "";
 
@@ -32,10 +34,11 @@ final class ViolationCollector {
     void violation(AnomalyKind kind, String description, int... lines) {
         violations++;
         var cited = IntStream.of(lines).filter(it -> it > 0).distinct().boxed().toList();
-        examples.merge(
-                kind,
-                new Counterexample(kind, description, cited),
-                (old, next) -> size(next) < size(old) ? next : old);
+        var example = new Counterexample(kind, description, cited);
+        first =
+                first.filter(it -> it.lastLine() <= example.lastLine())
+                        .or(() -> Optional.of(example));
+        examples.merge(kind, example, (old, next) -> size(next) < size(old) ? next : old);
     }
 
     /** The length of the part of the history that shows it. */
@@ -57,15 +60,18 @@ final class ViolationCollector {
                     guarantee,
                     Validity.BROKEN,
                     "violations: " + violations,
-                    List.copyOf(examples.values()));
+                    List.copyOf(examples.values()),
+                    first);
         }
         if (!inconclusiveReason.isEmpty()) {
-            return new CheckResult(guarantee, Validity.UNPROVED, inconclusiveReason, List.of());
+            return new CheckResult(
+                    guarantee, Validity.UNPROVED, inconclusiveReason, List.of(), first);
         }
         return new CheckResult(
                 guarantee,
                 cases == 0 ? Validity.UNTRIED : Validity.KEPT,
                 name + ": " + cases,
-                List.of());
+                List.of(),
+                first);
     }
 }

@@ -35,6 +35,13 @@ public final class HtmlReport {
                 verdict.validity().name(),
                 verdict.validity(),
                 verdict.reason());
+        verdict.firstViolation()
+                .ifPresent(
+                        it -> {
+                            show("First violation", it);
+                            ReportTexts.knownBugs(verdict)
+                                    .ifPresent(hint -> add("<p>{}</p>", hint));
+                        });
         add("<h2>Run</h2><p>{}", timeline.title());
         timeline.origin().forEach(it -> add("<br>{}", it));
         add(
@@ -53,8 +60,15 @@ public final class HtmlReport {
         }
         add("</table>");
         for (var result : verdict.results()) {
-            result.violations()
+            result.violations().stream()
+                    .filter(it -> !verdict.followsDivergence(it))
                     .forEach(it -> show("Violated: " + result.guarantee().description(), it));
+        }
+        var consequences = ReportTexts.consequences(verdict);
+        if (!consequences.isEmpty()) {
+            add("<details><summary>{}</summary>", ReportTexts.CONSEQUENCES);
+            consequences.forEach(it -> show("Later violation", it));
+            add("</details>");
         }
         verdict.allowedAnomalies().forEach(it -> show("Surprising, but allowed", it));
         add("</main>");

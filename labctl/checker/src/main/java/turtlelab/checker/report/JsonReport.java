@@ -37,6 +37,8 @@ public final class JsonReport {
                             .put("grounds", result.details());
             add(verdict, result.violations(), guarantee.putArray("breaches"));
         }
+        verdict.firstViolation()
+                .ifPresent(it -> fill(verdict, it, json.putObject("firstViolation")));
         add(verdict, verdict.allowedAnomalies(), json.putArray("surprises"));
         return json;
     }
@@ -75,18 +77,17 @@ public final class JsonReport {
     }
 
     private static void add(CheckVerdict verdict, List<Counterexample> examples, ArrayNode to) {
-        for (var example : examples) {
-            var json =
-                    to.addObject()
-                            .put("kind", example.kind().toString())
-                            .put("what", example.description());
-            example.lines().forEach(json.putArray("lines")::add);
-            var evidence = json.putArray("evidence");
-            for (var cited : CitedLine.in(verdict, example)) {
-                addInterval(cited.interval().from(), cited.interval().to(), evidence)
-                        .put("line", cited.number())
-                        .put("text", cited.line().toString());
-            }
+        examples.forEach(it -> fill(verdict, it, to.addObject()));
+    }
+
+    private static void fill(CheckVerdict verdict, Counterexample example, ObjectNode json) {
+        json.put("kind", example.kind().toString()).put("what", example.description());
+        example.lines().forEach(json.putArray("lines")::add);
+        var evidence = json.putArray("evidence");
+        for (var cited : CitedLine.in(verdict, example)) {
+            addInterval(cited.interval().from(), cited.interval().to(), evidence)
+                    .put("line", cited.number())
+                    .put("text", cited.line().toString());
         }
     }
 

@@ -30,6 +30,7 @@ public final class TextReport {
     }
 
     private void write() {
+        verdict.firstViolation().ifPresent(this::lead);
         addWrapped("", verdict.timeline().title());
         verdict.timeline().origin().forEach(it -> addWrapped("", it));
         addWrapped("", verdict.timeline().summary());
@@ -52,13 +53,7 @@ public final class TextReport {
                                                 .formatted(
                                                         it.guarantee().description(),
                                                         it.details())));
-        for (var result : verdict.results()) {
-            if (!result.violations().isEmpty()) {
-                lines.add("");
-                addWrapped("Violated: ", result.guarantee().description());
-                result.violations().forEach(it -> show("Observed: ", it));
-            }
-        }
+        listViolations();
         for (var allowed : verdict.allowedAnomalies()) {
             lines.add("");
             show("Allowed:  ", allowed);
@@ -67,8 +62,35 @@ public final class TextReport {
         addWrapped("", "Verdict: %s. %s".formatted(verdict.validity(), verdict.reason()));
     }
 
+    private void lead(Counterexample first) {
+        addWrapped("First violation: ", ReportTexts.describe(first));
+        CitedLine.in(verdict, first).forEach(it -> addWrapped("  * ", it.toString()));
+        ReportTexts.knownBugs(verdict).ifPresent(it -> addWrapped("", it));
+        lines.add("");
+    }
+
+    private void listViolations() {
+        for (var result : verdict.results()) {
+            var own =
+                    result.violations().stream()
+                            .filter(it -> !verdict.followsDivergence(it))
+                            .toList();
+            if (!own.isEmpty()) {
+                lines.add("");
+                addWrapped("Violated: ", result.guarantee().description());
+                own.forEach(it -> show("Observed: ", it));
+            }
+        }
+        var consequences = ReportTexts.consequences(verdict);
+        if (!consequences.isEmpty()) {
+            lines.add("");
+            addWrapped("", ReportTexts.CONSEQUENCES);
+            consequences.forEach(it -> addWrapped("  * ", ReportTexts.describe(it)));
+        }
+    }
+
     private void show(String prefix, Counterexample example) {
-        addWrapped(prefix, "%s [%s]".formatted(example.description(), example.kind()));
+        addWrapped(prefix, ReportTexts.describe(example));
         var cited = CitedLine.in(verdict, example);
         cited.forEach(it -> addWrapped("  * ", it.toString()));
         draw(TimelineChart.around(cited, verdict.timeline()));

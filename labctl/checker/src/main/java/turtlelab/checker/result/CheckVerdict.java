@@ -3,6 +3,8 @@ package turtlelab.checker.result;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import turtlelab.checker.history.HistoryLine;
 
 /**
@@ -18,6 +20,8 @@ public record CheckVerdict(
         List<CheckResult> results,
         List<Counterexample> allowedAnomalies,
         Map<Integer, HistoryLine> lines) {
+    private static final Set<AnomalyKind> DIVERGENCE =
+            Set.of(AnomalyKind.DIVERGING_MEMBERS, AnomalyKind.FAILED_WRITE_APPLIED);
 
     /** Kept, broken or unproved. */
     public Validity validity() {
@@ -43,6 +47,25 @@ public record CheckVerdict(
                         : "The faults had an effect, and no guarantee was violated.";
             }
         };
+    }
+
+    /** The violation that the history shows first. */
+    public Optional<Counterexample> firstViolation() {
+        return results.stream()
+                .flatMap(it -> it.first().stream())
+                .min(Comparator.comparingInt(Counterexample::lastLine));
+    }
+
+    /** Whether it came after the members had diverged, and may be a mere result of that. */
+    public boolean followsDivergence(Counterexample example) {
+        return !DIVERGENCE.contains(example.kind())
+                && example.kind() != AnomalyKind.CRASH
+                && results.stream()
+                        .flatMap(it -> it.violations().stream())
+                        .anyMatch(
+                                it ->
+                                        it.kind() == AnomalyKind.DIVERGING_MEMBERS
+                                                && it.lastLine() <= example.lastLine());
     }
 
     private boolean faultsIneffective() {

@@ -6,6 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import turtlelab.checker.fixture.HistoryBuilder;
 import turtlelab.checker.history.HistoryLine;
+import turtlelab.checker.history.ObservedChange;
 import turtlelab.checker.history.OpReply;
 import turtlelab.checker.history.OpRequest;
 import turtlelab.checker.result.CheckVerdict;
@@ -24,6 +25,7 @@ class ReportsTest {
     void theTextNamesTheViolatedGuaranteeAndTheEvidence() {
         assertThat(String.join("\n", TextReport.of(verdict, 120)))
                 .containsSubsequence(
+                        "First violation: ",
                         "a leads",
                         "violations",
                         "Violated: Linearizability: a read never returns",
@@ -97,5 +99,26 @@ class ReportsTest {
     void theJsonHasTheLineNumbers() {
         assertThat(JsonReport.of(verdict).at("/promises/order/breaches/0/lines").toString())
                 .isEqualTo("[9,12]");
+    }
+
+    @Test
+    void whatFollowsADivergenceIsListedBriefly() {
+        var diverged =
+                new HistoryBuilder()
+                        .operation(OpRequest.put("k", "one", 0), OpReply.at(2, true, List.of()))
+                        .delivered("a", new ObservedChange(2, "k", "one", 1, 0))
+                        .delivered("b", new ObservedChange(2, "k", "other", 1, 0))
+                        .operation(OpRequest.put("k", "two", 0), OpReply.at(3, true, List.of()))
+                        .got(2, "k", "one")
+                        .verdict();
+
+        assertThat(String.join("\n", TextReport.of(diverged, 120)))
+                .containsSubsequence(
+                        "First violation",
+                        "[diverging-members]",
+                        "etcd-bugs.md",
+                        "may follow from that",
+                        "[stale-revision]")
+                .doesNotContain("Violated: Linearizability");
     }
 }
