@@ -1,16 +1,19 @@
 package turtlelab.junit;
 
+import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.opentest4j.TestAbortedException;
 
 /**
  * A JUnit 5 extension that runs an etcd-compatible cluster as local processes, on addresses that no
@@ -24,6 +27,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * test. An instance field gives each test a new cluster. The cluster is removed afterwards, also if
  * the JVM is killed. Test classes may run in parallel; tests that share a cluster may not.
  *
+ * <p>After a failed test, the node logs and the fault timeline are in {@code target/turtlelab}, or
+ * in the folder of the system property {@code turtlelab.reports}.
+ *
  * <p>It runs the {@code labctl} on the PATH, or the one that the system property {@code
  * turtlelab.labctl} names. Methods return once their effect is in place. If labctl fails, they
  * throw {@link IllegalStateException} with its message.
@@ -33,8 +39,10 @@ public final class TurtleCluster
 
     private static final Pattern NAME_OR_ROLE =
             Pattern.compile("\"(name|role)\"\\s*:\\s*\"([^\"]*)\"");
+    private static final Pattern ENDPOINTS = Pattern.compile("\"ETCDCTL_ENDPOINTS\":\"([^\"]*)\"");
 
     private final List<String> arguments;
+    private final FailureEvidence evidence = new FailureEvidence();
     private volatile @Nullable TemporaryLabProcess lab;
     private volatile String owner = "";
     private volatile boolean needsHealing;
@@ -64,6 +72,21 @@ public final class TurtleCluster
     /** The client URLs, in the order of {@link #nodes}. They do not change at a restart. */
     public List<URI> endpoints() {
         return lab().values("ETCDCTL_ENDPOINTS").stream().map(URI::create).toList();
+    }
+
+    /**
+     * The own URLs of a named client, in the same order. A fault can affect them alone: {@code
+     * inject("isolate app")}.
+     *
+     * @param client lower-case letters, digits and dashes
+     */
+    public List<URI> endpoints(String client) {
+        var result = lab().run(List.of("env", "--json", "--client=" + client));
+        var found = ENDPOINTS.matcher(result.output());
+        if (result.exitCode() != 0 || !found.find()) {
+            throw result.failure();
+        }
+        return Stream.of(found.group(1).split(",", -1)).map(URI::create).toList();
     }
 
     /**
@@ -112,6 +135,7 @@ public final class TurtleCluster
 
     /** Heals all faults, starts the nodes that are down, and waits until all are healthy. */
     public void heal() {
+        evidence.add("healing");
         lab().run(List.of("fault", "heal", "--all")).requireSuccess();
         lab().run(List.of("up")).requireSuccess();
         needsHealing = false;
@@ -119,6 +143,7 @@ public final class TurtleCluster
 
     private void change(List<String> command) {
         needsHealing = true;
+        evidence.add("labctl " + String.join(" ", command));
         lab().run(command).requireSuccess();
     }
 
@@ -140,13 +165,31 @@ public final class TurtleCluster
     @Override
     public void beforeEach(ExtensionContext context) {
         start(context);
+        evidence.add("test: " + context.getDisplayName());
     }
 
     @Override
     public void afterEach(ExtensionContext context) {
-        stop(context);
+        try {
+            context.getExecutionException().ifPresent(it -> keepEvidence(context, it));
+        } finally {
+            stop(context);
+        }
         if (lab != null && needsHealing) {
             heal();
+        }
+    }
+
+    private void keepEvidence(ExtensionContext context, Throwable failure) {
+        var running = lab;
+        if (running == null || failure instanceof TestAbortedException) {
+            return;
+        }
+        try {
+            System.err.println(
+                    "Node logs and the fault timeline are in " + evidence.save(running, context));
+        } catch (IOException e) {
+            failure.addSuppressed(e);
         }
     }
 
