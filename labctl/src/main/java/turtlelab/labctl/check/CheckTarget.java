@@ -19,8 +19,10 @@ import turtlelab.common.client.Login;
 import turtlelab.common.tls.Tls;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.cert.CertSubject;
+import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.fault.model.InvalidFaultException;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.status.LabDescription;
 
 /**
  * The cluster to check.
@@ -38,8 +40,7 @@ public record CheckTarget(
         var urls = new LinkedHashMap<String, URI>();
         lab.lab().nodes().forEach(node -> urls.put(node.name(), URI.create(lab.endpoint(node))));
         return new CheckTarget(
-                "A lab of %d, %s on %s"
-                        .formatted(urls.size(), lab.lab().engine(), lab.lab().driver()),
+                "A lab of %d, %s".formatted(urls.size(), LabDescription.of(lab)),
                 urls,
                 Optional.of(lab),
                 lab.tls(CertSubject.ROOT));
@@ -107,6 +108,26 @@ public record CheckTarget(
                 .flatMap(
                         it -> it.nodes().stream().map(node -> it.settings().variables(node.name())))
                 .map(it -> it.getOrDefault(name, fallback));
+    }
+
+    /** A warning if an external cluster has more members than there are endpoints. */
+    public Optional<String> missingMembers(String login) {
+        var config =
+                ClientConfig.of(
+                                List.of(urls.firstEntry().getValue().toString()),
+                                Duration.ofSeconds(2))
+                        .with(ClientCredentials.of(tls, Login.parse(login)));
+        return lab.isPresent()
+                ? Optional.empty()
+                : new NodeClient(config)
+                        .members()
+                        .toOptional()
+                        .map(List::size)
+                        .filter(it -> it > urls.size())
+                        .map(
+                                it ->
+                                        "Warning: --endpoints names %d of %d members, so the others are not checked."
+                                                .formatted(urls.size(), it));
     }
 
     /** Creates clients for this key prefix; an anomaly is injected into the first. */

@@ -67,6 +67,17 @@ public final class NodeClient {
         return attempt(() -> getJson("/version").path("etcdcluster").asText());
     }
 
+    /** Such as {@code turtled 0.2.0} or {@code etcd 3.5.30}. */
+    public NodeResult<String> engineVersion() {
+        return attempt(
+                () -> {
+                    var version = getJson("/version");
+                    return version.has("turtled")
+                            ? "turtled " + version.path("turtled").asText()
+                            : "etcd " + version.path("etcdserver").asText();
+                });
+    }
+
     /** The underlying client, for callers that tell errors apart. */
     public GatewayCluster gateway() {
         return gateway;

@@ -31,8 +31,9 @@ record FaultPreflight(LiveLab lab, EffectiveFaults active) {
     /** Only members get roles. Running voters without a fault come first. */
     TargetResolver resolver(FaultSpec spec) throws InterruptedException {
         var names = lab.lab().nodes().stream().map(NodeSpec::name);
+        var clients = new ClientEndpoints(lab).names();
         if (!spec.needsLeader()) {
-            return new TargetResolver(names.toList());
+            return new TargetResolver(names.toList(), clients);
         }
         var status = awaitLeader();
         var running = running(status);
@@ -51,7 +52,8 @@ record FaultPreflight(LiveLab lab, EffectiveFaults active) {
                                         .thenComparing(it -> !voter.test(it))
                                         .thenComparing(it -> !running.contains(it))
                                         .thenComparing(affected::contains))
-                        .toList());
+                        .toList(),
+                clients);
     }
 
     private LabStatus awaitLeader() throws InterruptedException {

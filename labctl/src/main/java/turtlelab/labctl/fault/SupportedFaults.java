@@ -24,6 +24,9 @@ public record SupportedFaults(LiveLab lab) {
     /** Why the running lab does not support this fault, and what would. */
     public Optional<String> unsupportedReason(FaultSpec spec) {
         var kind = spec.kind();
+        if (resolver().namesClient(spec)) {
+            return Optional.empty(); // their relays are on this host, with any driver
+        }
         if (!supports(kind)) {
             return Optional.of(
                     "%s is not possible with %s on the driver %s; it works with %s"
@@ -59,12 +62,17 @@ public record SupportedFaults(LiveLab lab) {
      * Throws a {@link LabException} if the spec is invalid or unsupported regardless of who leads.
      */
     public void require(FaultSpec spec) {
-        new TargetResolver(lab.lab().nodes().stream().map(NodeSpec::name).toList())
-                .checkNames(spec);
+        resolver().checkNames(spec);
         var unsupportedReason = unsupportedReason(spec);
         if (unsupportedReason.isPresent()) {
             throw LabException.refused(unsupportedReason.get());
         }
+    }
+
+    private TargetResolver resolver() {
+        return new TargetResolver(
+                lab.lab().nodes().stream().map(NodeSpec::name).toList(),
+                new ClientEndpoints(lab).names());
     }
 
     private boolean has(DriverCapability capability) {

@@ -73,10 +73,15 @@ public record CliSession(
     }
 
     /**
-     * The default lab file: in the nearest folder, here or above, that has one or an existing lab;
-     * otherwise the project's; otherwise in the working directory. The file need not exist.
+     * The default lab file: that of an existing lab in {@code LAB_DIR}; otherwise in the nearest
+     * folder, here or above, that has one or an existing lab; otherwise the project's; otherwise in
+     * the working directory. The file need not exist.
      */
     public Path labFile() {
+        var named = folder.resolve(environment.getOrDefault("LAB_DIR", "")).resolve(LabFile.NAME);
+        if (LabFolder.beside(named, seat()).isRecorded()) {
+            return named;
+        }
         for (var above = folder; above != null; above = above.getParent()) {
             var file = above.resolve(LabFile.NAME);
             if (LabFile.exists(file) || LabFolder.beside(file, seat()).isRecorded()) {

@@ -18,7 +18,7 @@ import turtlelab.labctl.lab.LiveLab;
 
 /** The etcdctl environment variables for certificates and login, which labctl also reads. */
 public final class ClientVariables {
-    private static final String ENDPOINTS = "ETCDCTL_ENDPOINTS";
+    public static final String ENDPOINTS = "ETCDCTL_ENDPOINTS";
     private static final String CACERT = "ETCDCTL_CACERT";
     private static final String CERT = "ETCDCTL_CERT";
     private static final String KEY = "ETCDCTL_KEY";

@@ -38,7 +38,8 @@ import turtlelab.labctl.render.ProgressReporter;
             "  labctl fault add partition turtle1 / turtle2,turtle3",
             "  labctl fault add isolate turtle2 --one-way in --for 30s",
             "  labctl fault add delay all 100ms --jitter 20ms",
-            "  labctl fault add clock-offset leader -10m"
+            "  labctl fault add clock-offset leader -10m",
+            "  labctl fault add isolate app    a client of `labctl env --client app`"
         })
 final class FaultAddCommand implements Callable<Integer> {
 

@@ -10,6 +10,7 @@ import picocli.CommandLine.Parameters;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.fault.ClientEndpoints;
 import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.fault.model.Fault;
@@ -73,7 +74,11 @@ final class FaultHealCommand implements Callable<Integer> {
                             + " heal delay turtle1`");
         }
         var kind = FaultKind.parse(args.getFirst());
-        var node = lab.lab().node(args.getLast()).name();
+        var name = args.getLast();
+        var node =
+                new ClientEndpoints(lab).names().contains(name)
+                        ? name
+                        : lab.lab().node(name).name();
         return it -> it.kind() == kind && it.targets(node);
     }
 

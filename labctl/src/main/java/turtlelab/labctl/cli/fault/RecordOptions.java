@@ -55,9 +55,9 @@ final class RecordOptions {
     @Option(
             names = "--allow-destructive",
             description =
-                    "With --endpoints, allow the workloads compaction, defragmentation and old-txn."
-                        + " They drop the history of all keys, block members, and corrupt some etcd"
-                        + " releases.")
+                    "With --endpoints, allow the workloads compaction, defragmentation, old-txn and"
+                        + " rewrite. They drop the history of all keys, block members, and corrupt"
+                        + " some etcd releases.")
     private boolean allowDestructive;
 
     @Option(
@@ -108,6 +108,8 @@ final class RecordOptions {
                 .ifPresent(it -> it.faultDaemon().requireFullSpeed("a check would prove nothing"));
         var script = faults.isEmpty() ? FaultScript.NONE : scripting.script(faults, lab);
         var err = lab.session().streams().err();
+        target.missingMembers(ClientVariables.login(lab.session().environment()))
+                .ifPresent(err::println);
         var plan = plan(target, origin(target, script, args), script, err::println);
         var time = lab.session().context().time();
         try (var history = new HistoryWriter(file);

@@ -2,6 +2,8 @@ package turtlelab.labctl.cli.lifecycle;
 
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import picocli.CommandLine.Command;
@@ -13,7 +15,7 @@ import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.NodeCountOption;
 import turtlelab.labctl.cli.support.TimeoutOption;
-import turtlelab.labctl.lab.RelayMode;
+import turtlelab.labctl.fault.ClientEndpoints;
 import turtlelab.labctl.lab.action.TemporaryLab;
 import turtlelab.labctl.provider.ClientVariables;
 import turtlelab.labctl.provider.LabProvider;
@@ -37,6 +39,14 @@ public final class TemporaryCommand implements Callable<Integer> {
     @Parameters(arity = "0..1", paramLabel = "N", description = "The same as --nodes N.")
     private String nodes = "";
 
+    @Option(
+            names = "--client",
+            paramLabel = "NAME",
+            description =
+                    "Also print LAB_CLIENT_NAME, the own endpoints of a client that faults can"
+                            + " name. May be repeated.")
+    private List<String> clients = List.of();
+
     @Option(names = "--json", description = "Print the variables as one line of JSON.")
     private boolean json;
 
@@ -48,8 +58,13 @@ public final class TemporaryCommand implements Callable<Integer> {
                 var _ = TemporaryLab.closedAtCtrlC(progress);
                 var lab = TemporaryLab.open(template)) {
             new LabProvider(lab.live(), progress, timeout.limit(lab.live()))
-                    .create(RelayMode.PEERS);
+                    .create(temporary.relay());
             var variables = ClientVariables.of(lab.live());
+            for (var client : clients) {
+                variables.put(
+                        "LAB_CLIENT_" + client.toUpperCase(Locale.ROOT).replace('-', '_'),
+                        new ClientEndpoints(lab.live()).open(client));
+            }
             if (json) {
                 streams.out().println(Json.write(variables));
             } else {

@@ -1,7 +1,9 @@
 package turtlelab.labctl.cli.lifecycle;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.drivers.Drivers;
@@ -10,6 +12,7 @@ import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.SetOptions;
 import turtlelab.labctl.cli.support.ToolOffer;
 import turtlelab.labctl.lab.Lab;
+import turtlelab.labctl.lab.RelayMode;
 
 /** The options that, with {@code lab.yaml}, describe a temporary lab. */
 public final class TemporaryLabOptions {
@@ -20,8 +23,20 @@ public final class TemporaryLabOptions {
     @Option(names = "--tls", description = "Require mutual TLS on all ports.")
     private boolean tls;
 
+    @Option(
+            names = "--relay",
+            paramLabel = "TRAFFIC",
+            description =
+                    "The traffic to route through the lab's relay: ${COMPLETION-CANDIDATES}"
+                            + " (default: all).")
+    private @Nullable RelayMode relay;
+
+    public RelayMode relay() {
+        return Objects.requireNonNullElse(relay, RelayMode.ALL);
+    }
+
     public boolean isGiven() {
-        return tls || set.isGiven() || binary.isGiven();
+        return tls || relay != null || set.isGiven() || binary.isGiven();
     }
 
     /**

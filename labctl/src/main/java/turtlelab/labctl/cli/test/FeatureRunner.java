@@ -13,5 +13,6 @@ public interface FeatureRunner {
     /** Returns the exit code. */
     int run(TestPlan plan, CliSession session) throws IOException, InterruptedException;
 
-    void listSteps(boolean json, PrintStream out);
+    /** Lists the steps of the library, and those in the jars of the selection. */
+    void listSteps(TestPlan.Selection selection, boolean json, PrintStream out) throws IOException;
 }

@@ -69,6 +69,10 @@ final class SelectionOptions {
         if (!Files.isDirectory(file) && !file.toString().endsWith(".feature")) {
             throw OptionValues.invalid(argument + ": the name of a feature file ends in .feature");
         }
+        if (Files.isRegularFile(file) && file.toFile().length() == 0) {
+            throw OptionValues.invalid(
+                    argument + " is empty: `labctl test --init` writes a feature to begin with");
+        }
         return file.toUri() + parts.group(2);
     }
 

@@ -2,6 +2,8 @@ package turtlelab.labctl.cli.test;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,12 +38,14 @@ import turtlelab.labctl.lab.ProgramLocator;
         footer = {
             "%nExamples:",
             "  labctl test",
+            "  labctl test --init",
             "  labctl test --steps",
             "  labctl test billing.feature --engine etcd --tls",
             "  labctl test --running           on the machines of `vagrant up`"
         })
 public final class TestCommand implements Callable<Integer> {
     private static final int MAX_TIMEOUT_FACTOR = 99;
+    private static final String STARTER = "starter.feature";
 
     @Mixin private final SelectionOptions selection = new SelectionOptions();
     @Mixin private final LabOptions options = new LabOptions();
@@ -55,6 +59,14 @@ public final class TestCommand implements Callable<Integer> {
                     "Use the running lab. Its data is kept and injected faults are healed;"
                             + " scenarios that would change more are skipped.")
     private boolean running;
+
+    @Option(
+            names = "--strict",
+            description = "Fail if a scenario is skipped, or a process exits unexpectedly.")
+    private boolean strict;
+
+    @Option(names = "--init", description = "Write starter.feature, and run nothing.")
+    private boolean init;
 
     @Option(names = "--steps", description = "List the steps, and run nothing.")
     private boolean steps;
@@ -82,20 +94,45 @@ public final class TestCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var plan = steps ? Optional.<TestPlan>empty() : Optional.of(plan());
-        var runner = ServiceLoader.load(FeatureRunner.class).findFirst();
         try {
-            if (runner.isEmpty()) {
-                return runInTestRunner();
-            }
-            if (plan.isPresent()) {
-                return runner.get().run(plan.get(), options.session());
-            }
-            runner.get().listSteps(json, options.session().streams().out());
-            return ExitCodes.OK;
+            return run();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private int run() throws InterruptedException, IOException {
+        if (init) {
+            return writeStarter();
+        }
+        var plan = steps ? Optional.<TestPlan>empty() : Optional.of(plan());
+        var runner = ServiceLoader.load(FeatureRunner.class).findFirst();
+        if (runner.isEmpty()) {
+            return runInTestRunner();
+        }
+        if (plan.isPresent()) {
+            return runner.get().run(plan.get(), options.session());
+        }
+        runner.get()
+                .listSteps(
+                        selection.resolve(options.session().folder()),
+                        json,
+                        options.session().streams().out());
+        return ExitCodes.OK;
+    }
+
+    private int writeStarter() throws IOException {
+        try (var starter = TestCommand.class.getResourceAsStream(STARTER)) {
+            Files.copy(
+                    Objects.requireNonNull(starter), options.session().folder().resolve(STARTER));
+        } catch (FileAlreadyExistsException _) {
+            throw OptionValues.invalid(STARTER + " already exists: rename it first");
+        }
+        options.session()
+                .streams()
+                .out()
+                .printf("Wrote %1$s. Run it with `labctl test --strict %1$s`.%n", STARTER);
+        return ExitCodes.OK;
     }
 
     private TestPlan plan() {
@@ -109,15 +146,30 @@ public final class TestCommand implements Callable<Integer> {
         var output = new TestPlan.Output(folder.resolve(report).normalize(), !noHtml, json, dryRun);
         if (!running) {
             var template = temporary.template(options, Optional.empty());
-            return new TestPlan(selected, template, Optional.empty(), timeoutFactor, output);
+            return new TestPlan(
+                    selected,
+                    template,
+                    Optional.empty(),
+                    temporary.relay(),
+                    timeoutFactor,
+                    strict,
+                    output);
         }
         if (temporary.isGiven()) {
             throw OptionValues.invalid(
-                    "--running takes the lab as it is: leave out --tls, --set and --binary");
+                    "--running takes the lab as it is: leave out --tls, --set, --relay and"
+                            + " --binary");
         }
         var lab = options.existing();
         lab.faultDaemon().requireFullSpeed("scenarios would time out");
-        return new TestPlan(selected, lab.lab(), Optional.of(lab), timeoutFactor, output);
+        return new TestPlan(
+                selected,
+                lab.lab(),
+                Optional.of(lab),
+                temporary.relay(),
+                timeoutFactor,
+                strict,
+                output);
     }
 
     /** Repeats this command in the labctl that has a {@link FeatureRunner}. */

@@ -5,18 +5,22 @@ import java.util.List;
 import java.util.Optional;
 import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.RelayMode;
 
 /**
  * A validated request to run features.
  *
  * @param lab the running lab's configuration, or the template of temporary labs
  * @param runningLab empty to use temporary labs
+ * @param strict whether skips and warnings fail the run
  */
 public record TestPlan(
         Selection selection,
         Lab lab,
         Optional<LiveLab> runningLab,
+        RelayMode relay,
         int timeoutFactor,
+        boolean strict,
         Output output) {
 
     /**

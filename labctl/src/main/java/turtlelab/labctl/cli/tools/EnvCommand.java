@@ -11,6 +11,7 @@ import picocli.CommandLine.Option;
 import turtlelab.common.base.Json;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.fault.ClientEndpoints;
 import turtlelab.labctl.lab.EtcdBinary;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.provider.ClientVariables;
@@ -25,22 +26,33 @@ import turtlelab.labctl.tools.ToolVersion;
                 "For a shell: eval \"$(labctl env)\". It exports the endpoints, in a TLS lab root's"
                     + " certificate, and a PATH that begins with the etcdctl of the lab's etcd. For"
                     + " turtled that is etcd 3.5's, if it is installed.",
-        footer = {"%nExamples:", "  labctl env", "  labctl env --json"})
+        footer = {"%nExamples:", "  labctl env", "  labctl env --client app --json"})
 public final class EnvCommand implements Callable<Integer> {
     private static final List<String> TLS_VARIABLES =
             List.of("ETCDCTL_CACERT", "ETCDCTL_CERT", "ETCDCTL_KEY");
 
     @Mixin private final LabOptions options = new LabOptions();
 
+    @Option(
+            names = "--client",
+            paramLabel = "NAME",
+            description =
+                    "Give a client of this name its own endpoints, on which `labctl fault add` can"
+                            + " inject network faults.")
+    private String client = "";
+
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         var lab = options.existing();
         var environment = options.session().environment();
         var variables = ClientVariables.of(lab);
         variables.keySet().removeIf(it -> !it.startsWith("ETCDCTL_"));
+        if (!client.isEmpty()) {
+            variables.put(ClientVariables.ENDPOINTS, new ClientEndpoints(lab).open(client));
+        }
         findEtcdctl(lab)
                 .flatMap(it -> ClientVariables.pathWith(it, environment))
                 .ifPresent(it -> variables.put("PATH", it));

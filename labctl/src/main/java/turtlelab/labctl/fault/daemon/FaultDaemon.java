@@ -36,6 +36,7 @@ public final class FaultDaemon {
 
     private final NodeProcessCache processes = new NodeProcessCache();
     private final RelayManager relayManager;
+    private final ClientRelayManager clientRelays;
     private final CpuThrottler throttler = new CpuThrottler();
     private final List<NodeUpdater<?>> updaters;
     private volatile LiveLab lab;
@@ -49,6 +50,7 @@ public final class FaultDaemon {
                         lab.faultDaemon().clock(),
                         new TrafficObserver(Clock.SYSTEM, FaultStore::now));
         relayManager = new RelayManager(processes, holdQueue);
+        clientRelays = new ClientRelayManager(holdQueue);
         try {
             RelayControlHandler.open(lab.faultDaemon(), holdQueue);
         } catch (IOException e) { // relays still work, at normal speed and unobserved
@@ -111,6 +113,12 @@ public final class FaultDaemon {
                 problems.add(node.name() + ": " + e.getMessage());
                 log(e);
             }
+        }
+        try {
+            clientRelays.reconcile(lab, effective);
+        } catch (IOException
+                | LabException e) { // must not keep the nodes' faults from being healed
+            log(e);
         }
         relayManager.set(
                 effective, !state.faults().isEmpty() && new SupportedFaults(lab).hasFirewall());

@@ -2,7 +2,6 @@ package turtlelab.labctl.fault.daemon;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -14,9 +13,8 @@ import turtlelab.common.base.Clock;
 import turtlelab.common.base.IoErrors;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.labctl.fault.ClientEndpoints;
 import turtlelab.labctl.fault.model.EffectiveFaults;
-import turtlelab.labctl.fault.model.Fault;
-import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.relay.LinkFaultTable;
 import turtlelab.labctl.fault.relay.MessageHoldQueue;
 import turtlelab.labctl.fault.relay.Relay;
@@ -30,7 +28,7 @@ import turtlelab.labctl.lab.RelayMode;
 final class RelayManager {
 
     private static final int BACKLOG = 512;
-    private static final int PROBE_TIMEOUT_MILLIS = 200;
+
     private static final String UNKNOWN_PEER = "(stranger)";
 
     private final NodeProcessCache processes;
@@ -39,7 +37,7 @@ final class RelayManager {
             new LinkFaultTable(Clock.SYSTEM, new SplittableRandom());
     private final Map<RelayKey, Relay> open = new HashMap<>();
     private final Set<NodeSpec> starting = new HashSet<>();
-    private Map<Integer, Long> resetCycles = Map.of();
+    private final ResetSchedule resets = new ResetSchedule();
     private Set<RelayLink> dropped = Set.of();
 
     private record RelayKey(NodeSpec node, long pid, int port) {}
@@ -80,7 +78,7 @@ final class RelayManager {
         var host = lab.driver().location(key.node()).address();
         var front = new InetSocketAddress(host, key.port());
         var upstream = new InetSocketAddress(host, RelayMode.backendPort(key.port()));
-        if (!listens(upstream)) {
+        if (!ClientEndpoints.listens(upstream)) {
             starting.add(key.node());
             return;
         }
@@ -112,15 +110,6 @@ final class RelayManager {
                         holdQueue));
     }
 
-    private static boolean listens(InetSocketAddress address) {
-        try (var probe = new Socket()) {
-            probe.connect(address, PROBE_TIMEOUT_MILLIS);
-            return true;
-        } catch (IOException _) {
-            return false;
-        }
-    }
-
     void set(EffectiveFaults effective, boolean firewallDrops) {
         var faults = new HashMap<>(effective.linkFaults());
         var toReset = new HashSet<>(dropped);
@@ -135,14 +124,7 @@ final class RelayManager {
             faults.replaceAll((_, it) -> it.withoutDrops());
         }
         faultTable.set(faults);
-        effective
-                .of(FaultKind.RESET)
-                .filter(it -> it.phase(effective.now()) != resetCycles.getOrDefault(it.id(), -1L))
-                .forEach(it -> toReset.addAll(it.links()));
-        resetCycles =
-                effective
-                        .of(FaultKind.RESET)
-                        .collect(Collectors.toMap(Fault::id, it -> it.phase(effective.now())));
+        toReset.addAll(resets.takeDue(effective));
         open.values().forEach(relay -> relay.reset(toReset));
     }
 }

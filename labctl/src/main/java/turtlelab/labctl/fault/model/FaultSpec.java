@@ -56,6 +56,11 @@ public record FaultSpec(
         return spec;
     }
 
+    /** Whether a word is a role or an option, and so cannot name a client. */
+    public static boolean isKeyword(String word) {
+        return OPTIONS.contains(word) || TargetResolver.ROLES.contains(word);
+    }
+
     private static List<List<String>> groupsIn(String text) {
         return Stream.of(text.split("[|/]", -1))
                 .map(

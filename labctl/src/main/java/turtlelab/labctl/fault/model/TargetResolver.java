@@ -9,18 +9,45 @@ import turtlelab.labctl.fault.relay.RelayLink;
  * A resolver of roles to nodes and links, which turns a {@link FaultSpec} into a {@link Fault}.
  *
  * @param nodes the lab's nodes, leader first
+ * @param clients its named clients
  */
-public record TargetResolver(List<String> nodes) {
+public record TargetResolver(List<String> nodes, List<String> clients) {
 
     static final List<String> ROLES = List.of("leader", "follower", "followers", "all", "rest");
     private static final List<List<String>> ALL = List.of(List.of("all"));
 
-    /** Throws {@link InvalidFaultException} for a name that is neither a node nor a role. */
+    /** A resolver for a lab without named clients. */
+    public TargetResolver(List<String> nodes) {
+        this(nodes, List.of());
+    }
+
+    /** Throws {@link InvalidFaultException} for a name that is no node, client or role. */
     public void checkNames(FaultSpec spec) {
-        var known = Stream.concat(nodes.stream().sorted(), ROLES.stream()).toList();
+        var known =
+                Stream.of(nodes.stream().sorted().toList(), clients, ROLES)
+                        .flatMap(List::stream)
+                        .toList();
         spec.groups().stream()
                 .flatMap(List::stream)
                 .forEach(name -> InvalidFaultException.oneOf("node", name, known));
+        if (!namesClient(spec)) {
+            return;
+        }
+        var rest = spec.groups().stream().skip(1).flatMap(List::stream);
+        if (!spec.kind().isLinkFault()
+                || spec.affectsClients()
+                || spec.groups().size() > 2
+                || !clients.containsAll(spec.groups().getFirst())
+                || rest.anyMatch(clients::contains)) {
+            throw new InvalidFaultException(
+                    "a client takes network faults, and comes first: `isolate app`, or `delay app /"
+                            + " turtle1 100ms`");
+        }
+    }
+
+    /** Whether the fault is on the connections of named clients. */
+    public boolean namesClient(FaultSpec spec) {
+        return spec.groups().stream().flatMap(List::stream).anyMatch(clients::contains);
     }
 
     /** Creates the fault with this ID and start time in milliseconds. */
@@ -104,13 +131,17 @@ public record TargetResolver(List<String> nodes) {
                                         spec.kind() == FaultKind.RING
                                                 ? isAcrossTheRing(it)
                                                 : isBetween(groups, it));
-        var clients =
-                first.stream()
-                        .filter(_ -> spec.affectsClients())
-                        .map(it -> new RelayLink(RelayLink.CLIENTS, it))
+        var callers =
+                namesClient(spec)
+                        ? first
+                        : spec.affectsClients() ? List.of(RelayLink.CLIENTS) : List.<String>of();
+        var called = !namesClient(spec) ? first : groups.size() > 1 ? groups.getLast() : nodes;
+        var calls =
+                callers.stream()
+                        .flatMap(from -> called.stream().map(to -> new RelayLink(from, to)))
                         .flatMap(it -> Stream.of(it, it.reversed()));
         var direction = spec.options().getOrDefault("one-way", "");
-        return Stream.concat(peers, clients)
+        return Stream.concat(peers, calls)
                 .filter(
                         it ->
                                 direction.isEmpty()

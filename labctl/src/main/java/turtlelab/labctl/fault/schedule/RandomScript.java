@@ -20,6 +20,9 @@ public record RandomScript(long seed, Duration length, Predicate<FaultSpec> supp
 
     public static final String NAME = "random";
 
+    /** The end of a longer run has no fault: availability is owed only ten seconds after one. */
+    private static final long QUIET_SECONDS = 15;
+
     /** Every third fault is one of these, which always have an effect. */
     private static final List<String> DISRUPTIVE =
             List.of(
@@ -58,7 +61,7 @@ public record RandomScript(long seed, Duration length, Predicate<FaultSpec> supp
                     "loss follower 20%",
                     "bandwidth follower 16k",
                     "reset leader, every 500ms",
-                    "starve leader 90%",
+                    "cpu-throttle leader 90%",
                     "disk-slow leader 300ms",
                     "clock-drift leader -30%");
 
@@ -67,7 +70,7 @@ public record RandomScript(long seed, Duration length, Predicate<FaultSpec> supp
             List.of(
                     "delay all 10ms, jitter 10ms",
                     "disk-slow all 10ms",
-                    "clock-jump all +1h, every 500ms",
+                    "clock-strobe all +1h, every 500ms",
                     "clock-offset all -10m");
 
     public FaultScript script() {
@@ -77,11 +80,14 @@ public record RandomScript(long seed, Duration length, Predicate<FaultSpec> supp
     public String text() {
         var random = new SplittableRandom(seed);
         var text = new StringBuilder("about: Random faults, seed %d.%n".formatted(seed));
-        for (long at = 3, round = 0; round == 0 || at + 4 <= length.toSeconds(); round++) {
+        long quiet =
+                length.toSeconds() - (length.toSeconds() >= 2 * QUIET_SECONDS ? QUIET_SECONDS : 0);
+        for (long at = 3, round = 0; round == 0 || at + 4 <= quiet; round++) {
             var group = List.of(DISRUPTIVE, SEVERE, OTHERS).get((int) (round % 3));
             var fault = pick(group, random).orElse("kill leader");
             boolean isLong = group.equals(SEVERE) && fault.startsWith("pause");
             int seconds = isLong ? random.nextInt(7, 11) : random.nextInt(3, 6);
+            seconds = quiet < length.toSeconds() ? (int) Math.min(seconds, quiet - at) : seconds;
             var mild = pick(MILD, random).filter(_ -> random.nextInt(3) == 0);
             for (var each : Stream.concat(mild.stream(), Stream.of(fault)).toList()) {
                 var end = FaultSpec.parse(each).kind().isInstant() ? "" : ", for " + seconds + "s";

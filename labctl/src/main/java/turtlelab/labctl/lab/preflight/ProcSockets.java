@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A reader of this machine's TCP sockets and their owners (proc(5)). */
@@ -49,6 +50,16 @@ public final class ProcSockets {
         } catch (IOException _) { // closed meanwhile
             return "";
         }
+    }
+
+    /** Those of these addresses to which one of the processes is connected; none without /proc. */
+    public static List<InetSocketAddress> connectedTo(
+            List<InetSocketAddress> addresses, List<Long> pids) {
+        var files = pids.stream().flatMap(it -> filesOf(it).stream()).collect(Collectors.toSet());
+        var remotes = rows().filter(it -> files.contains(it.file())).map(Row::remote).toList();
+        return addresses.stream()
+                .filter(it -> remotes.stream().anyMatch(remote -> remote.endsWith(encode(it))))
+                .toList();
     }
 
     static boolean areListed() {

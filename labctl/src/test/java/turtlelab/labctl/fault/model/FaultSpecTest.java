@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FaultSpecTest {
     private static final TargetResolver FIVE = new TargetResolver(List.of("c", "a", "b", "d", "e"));
+    private static final TargetResolver WITH_CLIENT =
+            new TargetResolver(List.of("a", "b"), List.of("app"));
 
     @ParameterizedTest
     @CsvSource(
@@ -66,5 +69,28 @@ partition all; would affect nothing
         assertThatThrownBy(() -> FIVE.fault(FaultSpec.parse(written), 1, 0))
                 .isInstanceOf(InvalidFaultException.class)
                 .hasMessageContaining(fix);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "isolate app; app>a a>app app>b b>app",
+                "partition app / b; app>b b>app",
+                "partition app; app>a a>app app>b b>app",
+                "delay app / leader 1s --one-way in; a>app"
+            })
+    void aFaultOfAClientSparesThePeers(String written, String links) {
+        assertThat(WITH_CLIENT.fault(FaultSpec.parse(written), 1, 0).links())
+                .map(it -> it.from() + ">" + it.to())
+                .containsExactly(links.split(" ", -1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"kill app", "isolate app,a", "partition a / app", "isolate app --clients"})
+    void aClientTakesOnlyNetworkFaultsAndComesFirst(String written) {
+        assertThatThrownBy(() -> WITH_CLIENT.fault(FaultSpec.parse(written), 1, 0))
+                .hasMessageContaining("comes first");
     }
 }

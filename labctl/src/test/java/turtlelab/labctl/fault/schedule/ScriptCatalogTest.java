@@ -90,6 +90,23 @@ class ScriptCatalogTest {
     }
 
     @Test
+    void randomFaultsEndWithAQuietPeriod() {
+        for (int seed = 0; seed < 20; seed++) {
+            for (var step :
+                    new RandomScript(seed, Duration.ofSeconds(60), _ -> true).script().steps()) {
+                assertThat(
+                                step.at()
+                                        .plus(
+                                                step.spec()
+                                                        .orElseThrow()
+                                                        .duration()
+                                                        .orElse(Duration.ZERO)))
+                        .isLessThanOrEqualTo(Duration.ofSeconds(45));
+            }
+        }
+    }
+
+    @Test
     void randomFaultsIncludeOutagesLongPausesAndChangesOfRoles() {
         var text = IntStream.range(0, 20).mapToObj(it -> random(it).text()).toList().toString();
         assertThat(text)

@@ -1,0 +1,101 @@
+package turtlelab.labctl.fault.daemon;
+
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.nio.channels.ServerSocketChannel;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.IoErrors;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.labctl.fault.ClientEndpoints;
+import turtlelab.labctl.fault.model.EffectiveFaults;
+import turtlelab.labctl.fault.relay.LinkFaultTable;
+import turtlelab.labctl.fault.relay.MessageHoldQueue;
+import turtlelab.labctl.fault.relay.Relay;
+import turtlelab.labctl.fault.relay.RelayLink;
+import turtlelab.labctl.lab.LiveLab;
+
+/** A manager of one relay per named client and node; a dead node's endpoints refuse connections. */
+final class ClientRelayManager {
+    private static final int BACKLOG = 128;
+
+    private final MessageHoldQueue holdQueue;
+
+    /** Apart from the nodes' table, since no firewall sees these links. */
+    private final LinkFaultTable faultTable =
+            new LinkFaultTable(Clock.SYSTEM, new SplittableRandom());
+
+    private final Map<ClientEndpoints.Endpoint, Relay> open = new HashMap<>();
+    private final ResetSchedule resets = new ResetSchedule();
+
+    ClientRelayManager(MessageHoldQueue holdQueue) {
+        this.holdQueue = holdQueue;
+    }
+
+    /** Opens and closes relays, and applies the faults of their links. */
+    void reconcile(LiveLab lab, EffectiveFaults effective) throws IOException {
+        var clients = new ClientEndpoints(lab);
+        var wanted = clients.all();
+        faultTable.set(effective.linkFaults());
+        var due = resets.takeDue(effective);
+        open.values().forEach(it -> it.reset(due));
+        for (var gone : open.keySet().stream().filter(it -> !wanted.contains(it)).toList()) {
+            var relay = Objects.requireNonNull(open.remove(gone));
+            relay.close();
+            relay.reset(List.of(link(gone)));
+        }
+        for (var node : lab.lab().nodes()) {
+            var own = wanted.stream().filter(it -> it.node().equals(node.name())).toList();
+            if (!own.isEmpty()) {
+                reconcile(clients, node, own);
+            }
+        }
+    }
+
+    private void reconcile(
+            ClientEndpoints clients, NodeSpec node, List<ClientEndpoints.Endpoint> endpoints)
+            throws IOException {
+        var lab = clients.lab();
+        boolean isDead = !lab.driver().hasInstalledDaemon() && lab.process(node).isEmpty();
+        var closed = new ArrayList<ClientEndpoints.Endpoint>();
+        for (var endpoint : endpoints) {
+            var relay = open.get(endpoint);
+            if (relay == null || !relay.isOpen()) {
+                closed.add(endpoint);
+            } else if (isDead) {
+                relay.close();
+            }
+        }
+        if (!isDead && !closed.isEmpty() && ClientEndpoints.listens(clients.upstream(node))) {
+            for (var endpoint : closed) {
+                open.put(endpoint, listen(clients, node, endpoint));
+            }
+        }
+    }
+
+    private Relay listen(ClientEndpoints clients, NodeSpec node, ClientEndpoints.Endpoint endpoint)
+            throws IOException {
+        var address = clients.address(node, endpoint.port());
+        var socket = ServerSocketChannel.open(StandardProtocolFamily.INET);
+        try {
+            socket.bind(address, BACKLOG);
+        } catch (IOException e) {
+            socket.close();
+            throw new IOException(
+                    "cannot listen on %s for the client %s (%s)"
+                            .formatted(address, endpoint.client(), IoErrors.describe(e)),
+                    e);
+        }
+        return new Relay(
+                socket, clients.upstream(node), _ -> link(endpoint), faultTable, holdQueue);
+    }
+
+    private static RelayLink link(ClientEndpoints.Endpoint endpoint) {
+        return new RelayLink(endpoint.client(), endpoint.node());
+    }
+}
