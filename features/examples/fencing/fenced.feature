@@ -11,4 +11,5 @@ Feature: Deposits under a lock with a fencing token
     Then the command succeeds
     When the process slow is resumed
     Then within 30 seconds the process slow prints "deposited 10"
+    And within 30 seconds the process slow exits with 0
     And bank reads "balance" = "160"

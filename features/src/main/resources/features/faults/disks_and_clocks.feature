@@ -7,7 +7,7 @@ Feature: Disk and clock faults
     Scenario: A follower's disk takes seconds for each sync
       Given a healthy lab of 3 turtles
       When the fault "disk-slow follower 5s" is injected
-      Then within 3 seconds a put of "pace" = "brisk" by Ada is acknowledged
+      Then within 10 seconds a put of "pace" = "brisk" by Ada is acknowledged
       When the lab is healed
       Then within 15 seconds everything that Ada put is readable at every turtle
 

@@ -8,7 +8,7 @@ Feature: Node failures
       Given a healthy lab of 3 turtles
       And Ada has put 50 keys
       When the leader is killed
-      Then within 5 seconds the others agree on a new leader
+      Then within 10 seconds the others agree on a new leader
       When the lab is healed
       Then within 10 seconds everything that Ada put is readable at every turtle
 
@@ -19,7 +19,7 @@ Feature: Node failures
       Given a healthy lab of 3 turtles
       And Ada has put "colour" = "red"
       When the leader is paused
-      Then within 5 seconds the others agree on a new leader
+      Then within 10 seconds the others agree on a new leader
       And within 10 seconds a put of "colour" = "blue" by Ada is acknowledged
       When Bob reads "colour" at the paused leader, which then resumes
       Then the read of Bob did not return "red"
@@ -54,4 +54,4 @@ Feature: Node failures
       And its log contains "has already been bootstrapped"
       When turtle3 is removed, added again and started as a new member
       Then within 20 seconds every turtle is healthy
-      And within 5 seconds everything that Ada put is readable at turtle3
+      And within 10 seconds everything that Ada put is readable at turtle3

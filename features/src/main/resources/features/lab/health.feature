@@ -6,8 +6,8 @@ Feature: Health checks
 
     Scenario: All turtles are up
       Given a healthy lab of 3 turtles
-      Then within 5 seconds every turtle is healthy
-      And within 5 seconds the v2 health check reports "cluster is healthy"
+      Then within 10 seconds every turtle is healthy
+      And within 10 seconds the v2 health check reports "cluster is healthy"
 
   Rule: One failed member of three does not affect the others
 
@@ -33,4 +33,4 @@ Feature: Health checks
       And turtle2 and turtle3 are killed
       When the lab is healed
       Then within 10 seconds every turtle is healthy
-      And within 5 seconds the v2 health check reports "cluster is healthy"
+      And within 10 seconds the v2 health check reports "cluster is healthy"

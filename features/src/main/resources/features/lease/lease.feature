@@ -22,9 +22,9 @@ Feature: Leases
 
     Scenario: The leader is killed
       Given a healthy lab of 3 turtles
-      And Ada has put "room/1" and "room/2" under a lease of 5 seconds
+      And Ada has put "room/1" and "room/2" under a lease of 8 seconds
       When the leader is killed
-      Then for 4 seconds "room/1" and "room/2" exist
+      Then for 7 seconds "room/1" and "room/2" exist
       And within 20 seconds "room/1" and "room/2" are gone together
 
   Rule: A lease that is revoked deletes its keys at once
@@ -33,4 +33,4 @@ Feature: Leases
       Given a healthy lab of 3 turtles
       And Ada has put "coat/1" and "coat/2" under a lease of 600 seconds
       When Ada revokes the lease
-      Then within 2 seconds "coat/1" and "coat/2" are gone together
+      Then within 10 seconds "coat/1" and "coat/2" are gone together

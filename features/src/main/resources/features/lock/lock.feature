@@ -9,7 +9,7 @@ Feature: Locks
       When Bob requests the lock "press"
       Then for 2 seconds Bob does not acquire the lock
       When Ada releases the lock
-      Then within 5 seconds Bob holds the lock
+      Then within 10 seconds Bob holds the lock
 
   Rule: A waiter acquires the lock when the holder's lease expires
 

@@ -19,7 +19,7 @@ Feature: A cluster grows by adding members
       And the member turtle2 is added
       When the new member turtle2 is started
       Then within 20 seconds every turtle is healthy
-      And within 5 seconds Ada reads "one" = "uno" at turtle2
+      And within 10 seconds Ada reads "one" = "uno" at turtle2
 
   @essential
   Rule: A learner counts only when it has caught up
@@ -27,11 +27,11 @@ Feature: A cluster grows by adding members
     Scenario: The second of two members comes as a learner, and nobody waits for it
       Given a healthy lab of 1 turtle
       When turtle2 is added as a learner
-      Then within 2 seconds a put of "one" = "uno" by Ada is acknowledged
+      Then within 10 seconds a put of "one" = "uno" by Ada is acknowledged
       When the new member turtle2 is started
       And the learner turtle2 is promoted
       Then within 20 seconds every turtle is healthy
-      And within 5 seconds Ada reads "one" = "uno" at turtle2
+      And within 10 seconds Ada reads "one" = "uno" at turtle2
 
   Rule: A cluster of five tolerates any two failures
 

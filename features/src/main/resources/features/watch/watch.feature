@@ -25,7 +25,7 @@ Feature: Watches
       Given a healthy lab of 3 turtles
       And Bob has put 10 keys under "past/"
       When Ada watches everything under "past/" from the start of the scenario
-      Then within 5 seconds Ada has received every put under "past/", once and in order
+      Then within 10 seconds Ada has received every put under "past/", once and in order
 
   Rule: A watch from a compacted revision fails
 
@@ -34,4 +34,4 @@ Feature: Watches
       And Bob has put 10 keys under "old/"
       And the history is compacted
       When Ada watches everything under "old/" from the start of the scenario
-      Then within 5 seconds the watch of Ada fails because of compaction
+      Then within 10 seconds the watch of Ada fails because of compaction

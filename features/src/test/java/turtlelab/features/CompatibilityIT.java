@@ -84,7 +84,15 @@ class CompatibilityIT {
         }
         assertThat(steps)
                 .containsAll(
-                        Files.readAllLines(GOLDEN.resolveSibling(commit).resolve("steps.txt")));
+                        Files.readAllLines(GOLDEN.resolveSibling(commit).resolve("steps.txt"))
+                                .stream()
+                                // A duration matches all that these matched.
+                                .map(
+                                        it ->
+                                                it.replaceFirst(
+                                                        "^(for )?\\{int} second(s|\\(s\\)) ",
+                                                        "$1{duration} "))
+                                .toList());
     }
 
     private void replay(Path transcript, Predicate<String> exact) throws Exception {

@@ -19,6 +19,7 @@ class JunitApiCompatibilityTest {
                         "public static TurtleCluster of(int,String...)",
                         "public List<String> nodes()",
                         "public List<URI> endpoints()",
+                        "public List<URI> endpoints(String)",
                         "public Map<String, String> environment()",
                         "public String leader()",
                         "public void kill(String)",

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.BuiltPrograms;
 import turtlelab.common.fixture.LongTags;
+import turtlelab.common.fixture.NeedsProgram;
 import turtlelab.features.fixture.CommandLineLab;
 
 /** {@code labctl test} through its launcher, in a folder outside the checkout. */
@@ -57,9 +58,15 @@ class LabctlTestIT {
 
         assertThat(result.exitCode()).as(result.output()).isEqualTo(7);
         assertThat(result.output()).contains("\"silver\"", "was \"gold ", "0 passed, 1 failed");
-        assertThat(folder.resolve("labctl-report/junit.xml")).content().contains("failures=\"1\"");
+        assertThat(folder.resolve("labctl-report/junit.xml"))
+                .content()
+                .contains("failures=\"1\"", "on local, without TLS");
         assertThat(lab.script("cat labctl-report/*.html"))
-                .contains("turtle1.log", "injected: clock-offset turtle1", "&#60;img src=x")
+                .contains(
+                        "turtle1.log",
+                        "injected: clock-offset turtle1",
+                        "&#60;img src=x",
+                        "on local, without TLS")
                 .doesNotContainIgnoringCase("<img src=x");
     }
 
@@ -85,12 +92,55 @@ class LabctlTestIT {
                         """);
 
         assertThat(lab.succeed(command + " --running --no-html"))
-                .contains("1 passed, 0 failed, 2 skipped");
+                .contains("1 passed, 0 failed, 2 skipped", "Skipped: Needs another size");
         assertThat(lab.succeed("status"))
                 .contains("delay turtle1")
                 .doesNotContain("isolate", "kill");
         assertThat(lab.script("labctl ctl --command-timeout 60s get '' --prefix"))
                 .isEqualTo("colour\nred\n");
+    }
+
+    @Test
+    void onlyAStrictRunFailsForAnExitOrASkip() throws Exception {
+        var command =
+                command(
+                                """
+                                @needs-review
+                                Scenario: Exits
+                                  Given a healthy cluster of 1 node
+                                  When I start "exit 3" as app
+                                @needs-firewall
+                                Scenario: Skipped
+                                  Given a healthy cluster of 1 node
+                                """)
+                        + " --no-html";
+
+        assertThat(lab.succeed(command))
+                .contains("Warning: Exits", "app exited with 3", "1 passed, 0 failed, 1 skipped");
+        assertThat(lab.run(command + " --strict --name Exits").output()).contains("Failed: Exits");
+        assertThat(lab.run(command + " --strict --name Skipped").exitCode()).isEqualTo(7);
+    }
+
+    @Tag(LongTags.EXTENDED)
+    @ParameterizedTest
+    @ValueSource(strings = {"", "--tls", "--engine etcd", "--engine etcd --tls"})
+    @NeedsProgram("python3")
+    void theSchedulerStepsDownOnlyWithItsFix(String options) throws Exception {
+        var run =
+                "cd %s/%%s; labctl test --strict --no-html --report $OLDPWD/report %s ../election.feature"
+                        .formatted(Path.of("examples/election").toAbsolutePath(), options);
+
+        assertThat(lab.script(run.formatted("fixed"))).contains("1 passed");
+        assertThat(lab.script(run.formatted("faulty") + " || true"))
+                .contains("does not contain \"stepped down\"", "1 failed");
+    }
+
+    @Test
+    @Tag(LongTags.EXTENDED)
+    void theStarterFeaturePasses() throws Exception {
+        assertThat(lab.script("labctl test --init; labctl test --strict --no-html starter.feature"))
+                .contains("2 passed");
+        assertThat(lab.run("test --init").output()).contains("already exists");
     }
 
     @ParameterizedTest
@@ -132,6 +182,7 @@ class LabctlTestIT {
                     @io.cucumber.java.en.Then("my service has endpoints")
                     public void check() {
                         System.out.println("at " + System.getProperty("ETCDCTL_ENDPOINTS"));
+                        assert false : "assertions are on";
                     }
                 }
                 """);
@@ -148,8 +199,10 @@ class LabctlTestIT {
                           Then my service has endpoints
                         """);
 
-        assertThat(lab.succeed(command + " --no-html --jar mine.jar --glue mine"))
-                .contains("at http://127.0.");
+        assertThat(lab.run(command + " --no-html --jar mine.jar --glue mine").output())
+                .contains("at http://127.0.", "assertions are on", "1 failed");
+        assertThat(lab.succeed("test --steps --jar mine.jar --glue mine"))
+                .contains("my service has endpoints");
     }
 
     @Test

@@ -8,8 +8,11 @@ import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +20,7 @@ import turtlelab.common.base.Json;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.client.RangeQuery;
 import turtlelab.common.fixture.BuiltPrograms;
+import turtlelab.drivers.exec.FileTree;
 import turtlelab.features.fixture.CommandLineLab;
 import turtlelab.junit.TurtleCluster;
 import turtlelab.labctl.client.NodeClient;
@@ -59,6 +63,50 @@ class TurtleClusterIT {
 
         assertThat(node.health().toOptional()).isPresent();
         assertThatThrownBy(() -> CLUSTER.inject("explode all")).hasMessageContaining("explode");
+    }
+
+    @Test
+    void aFaultOfANamedClientSparesTheOthers() {
+        var own = CLUSTER.endpoints("app").getFirst();
+        var app = new NodeClient(own.toString(), Duration.ofSeconds(1));
+
+        CLUSTER.inject("isolate app");
+
+        assertThat(app.health().toOptional()).isEmpty();
+        assertThat(client(CLUSTER.endpoints("other").getFirst()).health().toOptional()).isPresent();
+        CLUSTER.heal();
+        assertThat(client(own).health().toOptional()).isPresent();
+        CLUSTER.inject("delay all 1ms --clients");
+        assertThatThrownBy(() -> CLUSTER.endpoints("leader"))
+                .hasMessageContaining("cannot name a client");
+    }
+
+    @Test
+    void aFailedTestKeepsLogsAndItsTimeline(TestInfo test) throws IOException {
+        var reports = Path.of("target/turtlelab");
+        FileTree.remove(reports);
+        CLUSTER.inject("delay turtle2 1ms");
+        var answers =
+                Map.of(
+                        "getExecutionException",
+                        Optional.of(new AssertionError()),
+                        "getRequiredTestClass",
+                        getClass(),
+                        "getRequiredTestMethod",
+                        test.getTestMethod().orElseThrow(),
+                        "getUniqueId",
+                        "id");
+
+        CLUSTER.afterEach(
+                (ExtensionContext)
+                        Proxy.newProxyInstance(
+                                getClass().getClassLoader(),
+                                new Class<?>[] {ExtensionContext.class},
+                                (_, method, _) -> answers.get(method.getName())));
+
+        var folder = reports.resolve("TurtleClusterIT.aFailedTestKeepsLogsAndItsTimeline-00000d1b");
+        assertThat(folder.resolve("turtle3.log")).content().contains("elected leader");
+        assertThat(folder.resolve("fault-timeline.txt")).content().contains("delay turtle2 1ms");
     }
 
     @Test

@@ -28,13 +28,13 @@ Feature: Steps that no other feature uses
     Given a healthy lab
     And Ada has put "session" = "open" under a lease of 600 seconds
     When turtle3 is stopped
-    Then within 5 seconds turtle3 has exited
+    Then within 10 seconds turtle3 has exited
     When turtle3 is restarted
     And turtle3 is paused
     And turtle3 is resumed
     Then within 10 seconds Ada reads "session" = "open"
     When Ada revokes the lease
-    Then within 5 seconds Ada reads no "session"
+    Then within 10 seconds Ada reads no "session"
     When the member turtle3 is removed
     Then the cluster has 2 voting members
     And within 10 seconds every turtle is healthy

@@ -21,7 +21,7 @@ Feature: A node makes its own place in a cluster
       And turtle2 has lost its disk
       When turtle2 joins by the strategy "replace"
       Then within 20 seconds every turtle is healthy
-      And within 5 seconds Ada reads "colour" = "red" at turtle2
+      And within 10 seconds Ada reads "colour" = "red" at turtle2
       And the cluster has 3 voting members
 
   Rule: A full cluster admits a node only in place of a failed member

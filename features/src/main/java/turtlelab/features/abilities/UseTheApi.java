@@ -1,5 +1,6 @@
 package turtlelab.features.abilities;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -15,9 +16,16 @@ import turtlelab.labctl.client.NodeClient;
 public final class UseTheApi implements Ability {
 
     private final ScenarioLabHolder holder;
-    private final Map<String, String> acknowledged = new LinkedHashMap<>();
+    private final Map<String, Write> acknowledged = new LinkedHashMap<>();
+
+    /** For each key that it has tried to put, whether a put was ever acknowledged. */
+    private final Map<String, Boolean> attempts = new HashMap<>();
+
     private Optional<Login> login;
-    private Optional<String> lastReply = Optional.empty();
+    private Optional<String> lastRead = Optional.empty();
+
+    /** A value, and its lease or 0. */
+    public record Write(String value, long lease) {}
 
     /** Creates the ability with the login of the user who runs the scenarios, if any. */
     public UseTheApi(ScenarioLabHolder holder, Optional<Login> login) {
@@ -42,9 +50,26 @@ public final class UseTheApi implements Ability {
         login = Optional.of(other);
     }
 
-    /** Records an acknowledged write. */
-    public void remember(String key, String value) {
-        acknowledged.put(key, value);
+    /** Must precede each put. */
+    public void beforePut(String key) {
+        holder.lab().beforeWriting(key);
+        attempts.putIfAbsent(key, false);
+    }
+
+    /** Records an acknowledged put. */
+    public void remember(String key, String value, long lease) {
+        acknowledged.put(key, new Write(value, lease));
+        attempts.put(key, true);
+    }
+
+    /** Whether any put of this key was acknowledged; fails if the client has sent none. */
+    public boolean wasAcknowledged(String key) {
+        var outcome = attempts.get(key);
+        if (outcome == null) {
+            throw new IllegalStateException(
+                    "this client has sent no put of \"%s\": check its name".formatted(key));
+        }
+        return outcome;
     }
 
     /** Records an acknowledged deletion. */
@@ -53,17 +78,19 @@ public final class UseTheApi implements Ability {
     }
 
     /** All acknowledged writes. */
-    public Map<String, String> acknowledged() {
+    public Map<String, Write> acknowledged() {
         return Map.copyOf(acknowledged);
     }
 
-    /** Records the latest response; empty for no value. */
-    public void recordReply(Optional<String> reply) {
-        lastReply = reply;
+    /** Records the outcome of a read, and returns it. */
+    public String recordRead(String outcome) {
+        lastRead = Optional.of(outcome);
+        return outcome;
     }
 
-    public Optional<String> lastReply() {
-        return lastReply;
+    public String lastRead() {
+        return lastRead.orElseThrow(
+                () -> new IllegalStateException("this client has sent no read: check its name"));
     }
 
     @Override

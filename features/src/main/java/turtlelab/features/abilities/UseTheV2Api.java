@@ -27,7 +27,7 @@ public final class UseTheV2Api implements Ability {
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(20);
 
     private final ScenarioLabHolder holder;
-    private String lastOutcome = "";
+    private String lastOutcome = "(no request was sent)";
     private Optional<Future<String>> waiting = Optional.empty();
 
     public UseTheV2Api(ScenarioLabHolder holder) {

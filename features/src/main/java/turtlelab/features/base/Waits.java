@@ -1,6 +1,9 @@
 package turtlelab.features.base;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -31,9 +34,27 @@ public final class Waits {
     /** Polls the condition, and returns whether it became true in time. */
     public static boolean until(Duration limit, BooleanSupplier condition) {
         try {
-            return Deadline.in(limit, Clock.SYSTEM).await(POLL_INTERVAL, condition);
+            var interval = Collections.min(List.of(POLL_INTERVAL, limit.dividedBy(20)));
+            return Deadline.in(limit, Clock.SYSTEM).await(interval, condition);
         } catch (InterruptedException _) {
             throw cancelled();
+        }
+    }
+
+    /**
+     * Runs a check, which also fails if it succeeds too late. A limit of zero means one attempt.
+     */
+    public static void inTime(Duration limit, Runnable check) {
+        long start = Clock.SYSTEM.nanos();
+        check.run();
+        var took = Clock.SYSTEM.since(start);
+        if (!limit.isZero() && took.compareTo(limit) > 0) {
+            throw new AssertionError(
+                    String.format(
+                            Locale.ROOT,
+                            "it was true only after %.3f s; the limit is %.3f s",
+                            took.toMillis() / 1e3,
+                            limit.toMillis() / 1e3));
         }
     }
 

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -62,10 +64,51 @@ public record ClusterRequests(LiveLab live, Optional<Login> login) {
                 node -> {
                     var result = request.apply(at(node));
                     last.set(result);
-                    return !(result instanceof NodeResult.Failure<T>(var why)) || isDenial(why);
+                    return isSettled(result);
                 };
         var _ = Waits.until(limit, () -> live.lab().nodes().stream().anyMatch(isSettledBy));
         return Objects.requireNonNull(last.get());
+    }
+
+    /**
+     * Sends a request without effect to all nodes at once, so that a node that hangs costs no time.
+     * It is repeated until one succeeds or denies it.
+     */
+    public <T> NodeResult<T> race(Duration limit, Function<NodeClient, NodeResult<T>> request) {
+        var last = new AtomicReference<NodeResult<T>>();
+        var _ =
+                Waits.until(
+                        limit,
+                        () -> {
+                            var result = Waits.get(() -> raceOnce(request));
+                            last.set(result);
+                            return isSettled(result);
+                        });
+        return Objects.requireNonNull(last.get());
+    }
+
+    private <T> NodeResult<T> raceOnce(Function<NodeClient, NodeResult<T>> request)
+            throws InterruptedException {
+        var nodes = live.lab().nodes();
+        var results = new ArrayBlockingQueue<NodeResult<T>>(nodes.size());
+        nodes.stream()
+                .map(this::at)
+                .forEach(
+                        it ->
+                                Thread.ofVirtual()
+                                        .name("request")
+                                        .start(() -> results.add(request.apply(it))));
+        NodeResult<T> result = new NodeResult.Failure<>("no response");
+        for (int i = 0; i < nodes.size() && !isSettled(result); i++) {
+            result =
+                    Objects.requireNonNullElse(
+                            results.poll(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS), result);
+        }
+        return result;
+    }
+
+    private static boolean isSettled(NodeResult<?> result) {
+        return !(result instanceof NodeResult.Failure<?>(var why)) || isDenial(why);
     }
 
     /** Sends an idempotent request that must succeed. */
@@ -90,7 +133,12 @@ public record ClusterRequests(LiveLab live, Optional<Login> login) {
 
     /** Waits for a node that can serve a linearizable read. */
     public NodeSpec healthyNode() {
-        var url = expect(retry(TIMEOUT, it -> it.health().map(_ -> it.url())));
+        return healthyNode(TIMEOUT);
+    }
+
+    /** The same with a limit. */
+    public NodeSpec healthyNode(Duration limit) {
+        var url = expect(race(limit, it -> it.health().map(_ -> it.url())));
         return live.lab().nodes().stream()
                 .filter(it -> live.endpoint(it).equals(url))
                 .findFirst()

@@ -2,6 +2,8 @@ package turtlelab.features.lab;
 
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
 import turtlelab.labctl.lab.Lab;
@@ -14,10 +16,28 @@ import turtlelab.labctl.provider.CliSession;
  * @param sites provides a site for a number of nodes, or skips the scenario
  * @param evidence the folder for logs and histories
  * @param session the user's working directory and environment, for commands
+ * @param strict whether a warning fails its scenario
+ * @param tested collects the descriptions of the labs that were used
  */
-public record RunSettings(Lab lab, IntFunction<LabSite> sites, Path evidence, CliSession session) {
+public record RunSettings(
+        Lab lab,
+        IntFunction<LabSite> sites,
+        Path evidence,
+        CliSession session,
+        boolean strict,
+        Set<String> tested) {
 
     private static final AtomicReference<RunSettings> CURRENT = new AtomicReference<>();
+
+    /** The settings of a run that has used no lab yet. */
+    public RunSettings(
+            Lab lab,
+            IntFunction<LabSite> sites,
+            Path evidence,
+            CliSession session,
+            boolean strict) {
+        this(lab, sites, evidence, session, strict, new ConcurrentSkipListSet<>());
+    }
 
     public static RunSettings current() {
         return Objects.requireNonNull(CURRENT.get(), "the runner has installed no settings");

@@ -3,6 +3,7 @@ package turtlelab.features.lab;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,8 @@ import turtlelab.common.client.RemoteMember;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.base.Skip;
 import turtlelab.labctl.client.NodeClient;
+import turtlelab.labctl.fault.ClientEndpoints;
+import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.fault.action.PauseFault;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.fault.model.FaultSpec;
@@ -24,6 +27,7 @@ import turtlelab.labctl.lab.NodeNumbering;
 import turtlelab.labctl.lab.RelayMode;
 import turtlelab.labctl.lab.Signal;
 import turtlelab.labctl.lab.action.RestoreAction;
+import turtlelab.labctl.lab.status.LabDescription;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.provider.ClientVariables;
 import turtlelab.labctl.provider.LabProvider;
@@ -37,6 +41,9 @@ public final class ScenarioLab {
 
     private final LabSite site;
     private final Map<String, NodeSpec> planned = new LinkedHashMap<>();
+    private final Set<String> formerNodes = new HashSet<>();
+    private final Set<String> written = new HashSet<>();
+    private final ScenarioClients clients = new ScenarioClients();
 
     private LiveLab live;
     private LabProvider provider;
@@ -124,6 +131,22 @@ public final class ScenarioLab {
                         () -> planned.computeIfAbsent(name, _ -> NodeNumbering.named(name, known)));
     }
 
+    /** The same node, unless the lab has never had it: a misspelt name must not pass as stopped. */
+    public NodeSpec known(NodeSpec turtle) {
+        return formerNodes.contains(turtle.name()) ? turtle : live.lab().node(turtle.name());
+    }
+
+    /** Deletes a node that is no member. */
+    public void delete(NodeSpec turtle) throws InterruptedException {
+        stop(List.of(turtle));
+        live.remove(turtle);
+        formerNodes.add(turtle.name());
+    }
+
+    public ScenarioClients clients() {
+        return clients;
+    }
+
     /** Skips the scenario in the user's lab, where this action could not be undone. */
     public void requireDisposable(String action) {
         Skip.unless(
@@ -162,7 +185,13 @@ public final class ScenarioLab {
 
     /** Must precede each write of a step, so that the user's lab gets the key back. */
     public void beforeWriting(String key) {
+        written.add(key);
         backup.ifPresent(it -> it.save(key));
+    }
+
+    /** Whether a step has sent a write of this key. */
+    public boolean wasWritten(String key) {
+        return written.contains(key);
     }
 
     /** Injects a fault, also one that breaks the quorum. */
@@ -170,6 +199,19 @@ public final class ScenarioLab {
         var fault = provider.inject(spec, true);
         timeline.add("injected: %s, %s".formatted(fault.words(), fault.remaining(fault.since())));
         return fault;
+    }
+
+    /** The active faults on the connections of this client. */
+    public List<Fault> faultsOf(String client) {
+        return new FaultStore(live.faultDaemon())
+                .effective().faults().stream().filter(it -> it.touches(client)).toList();
+    }
+
+    /** Heals only these faults. */
+    public void heal(List<Fault> faults) throws InterruptedException {
+        var ids = faults.stream().map(Fault::id).toList();
+        provider.heal(it -> ids.contains(it.id()))
+                .forEach(it -> timeline.add("healed: " + it.words()));
     }
 
     /** Heals the faults, and waits until all nodes are healthy. The user's own faults stay. */
@@ -203,10 +245,16 @@ public final class ScenarioLab {
 
     /** Replaces the cluster by a new one on the same addresses, with the data of a snapshot. */
     public void restoreFrom(Path snapshot) throws InterruptedException {
+        var relay = live.faultDaemon().relayMode().orElse(RelayMode.PEERS);
+        var endpoints = new ClientEndpoints(live).all();
         InParallel.forEach(turtles(), node -> live.signal(node, Signal.KILL));
         provider.destroy();
         new RestoreAction(live, ProgressReporter.silent()).from(snapshot, 0);
-        provider.create(RelayMode.PEERS);
+        provider.create(relay);
+        if (!endpoints.isEmpty()) { // running processes still use them
+            live.faultDaemon().ensureRunning();
+            new ClientEndpoints(live).write(endpoints);
+        }
         timeline.add("restored from " + snapshot.getFileName());
     }
 
@@ -220,7 +268,9 @@ public final class ScenarioLab {
         timeline = new FaultTimeline();
         timeline.add("the lab is healthy");
         planned.clear();
+        written.clear();
         if (firstMemberIds.isEmpty()) {
+            RunSettings.current().tested().add(LabDescription.of(live));
             firstMemberIds = memberIds();
         }
         startRevision = operator().revision();
@@ -232,6 +282,7 @@ public final class ScenarioLab {
     /** Heals the lab, and undoes the scenario's writes. Safe to repeat. */
     void reset() throws InterruptedException {
         heal();
+        clients.closeAll(live);
         if (site.isDisposable()) {
             operator().update(it -> it.keys().deleteUnder(""));
         }

@@ -10,8 +10,10 @@ import turtlelab.labctl.render.ProgressReporter;
 /** A site on free addresses, in a temporary folder. */
 public final class TemporarySite implements LabSite {
     private final TemporaryLab lab;
+    private final RelayMode relay;
 
-    public TemporarySite(Lab template) {
+    public TemporarySite(Lab template, RelayMode relay) {
+        this.relay = relay;
         lab = TemporaryLab.open(template);
     }
 
@@ -23,7 +25,7 @@ public final class TemporarySite implements LabSite {
     @Override
     public void start() throws InterruptedException {
         new LabProvider(live(), ProgressReporter.silent(), ScenarioLab.HEALTHY_WITHIN)
-                .create(RelayMode.PEERS);
+                .create(relay);
     }
 
     @Override

@@ -24,18 +24,23 @@ final class OutputTail extends OutputStream {
         }
     }
 
-    /** Whether the beginning of the output has been dropped. */
-    synchronized boolean isTruncated() {
-        return written > MAX_BYTES;
+    /** The number of bytes so far. */
+    synchronized long size() {
+        return written;
     }
 
-    synchronized String text() {
-        int end = (int) (written % MAX_BYTES);
+    /** The kept output from this offset on. */
+    synchronized String textFrom(long offset) {
+        long from = Math.max(offset, written - MAX_BYTES);
+        int start = (int) (from % MAX_BYTES);
+        int length = (int) (written - from);
         var bytes = new ByteArrayOutputStream();
-        if (written >= MAX_BYTES) {
-            bytes.write(ring, end, MAX_BYTES - end);
-        }
-        bytes.write(ring, 0, end);
+        bytes.write(ring, start, Math.min(length, MAX_BYTES - start));
+        bytes.write(ring, 0, length - bytes.size());
         return bytes.toString(UTF_8);
+    }
+
+    String text() {
+        return textFrom(0);
     }
 }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import turtlelab.drivers.exec.CommandFailedException;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.ShellCommand;
@@ -115,8 +116,20 @@ public final class ProcessGroup implements AutoCloseable {
         return output.text();
     }
 
-    public boolean isOutputTruncated() {
-        return output.isTruncated();
+    /** A view of its output from this offset on. */
+    public ProcessOutput outputFrom(long offset) {
+        return new ProcessOutput(output, offset);
+    }
+
+    /** The number of bytes that it has written. */
+    public long outputSize() {
+        return output.size();
+    }
+
+    /** The command's process and its descendants. */
+    public List<Long> pids() {
+        return Stream.concat(Stream.of(leader.pid()), leader.descendants().map(ProcessHandle::pid))
+                .toList();
     }
 
     /** Kills all its processes, even if the thread was interrupted. */

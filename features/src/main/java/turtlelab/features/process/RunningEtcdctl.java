@@ -29,6 +29,7 @@ public final class RunningEtcdctl {
     private final Supplier<String> output;
     private final Supplier<OptionalInt> awaitExit;
     private final Consumer<Signal> signal;
+    private boolean isStopped;
 
     private RunningEtcdctl(
             Supplier<String> output, Supplier<OptionalInt> awaitExit, Consumer<Signal> signal) {
@@ -85,11 +86,18 @@ public final class RunningEtcdctl {
 
     /** Stops it gracefully, so that it releases what it holds. */
     public void stop() {
+        isStopped = true;
         signal.accept(Signal.TERM);
         var _ = result();
     }
 
     public void kill() {
+        isStopped = true;
         signal.accept(Signal.KILL);
+    }
+
+    /** Whether a step has stopped or killed it. */
+    public boolean isStopped() {
+        return isStopped;
     }
 }

@@ -1,8 +1,10 @@
 package turtlelab.features.questions;
 
 import java.time.Duration;
+import java.util.Optional;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.Question;
+import turtlelab.common.client.RangeQuery;
 import turtlelab.features.abilities.UseATerminal;
 import turtlelab.features.abilities.UseTheApi;
 import turtlelab.features.base.Waits;
@@ -17,9 +19,23 @@ public final class TheLockHolder {
     }
 
     private static boolean isMe(Actor actor) {
-        var output = UseATerminal.as(actor).running(UseATerminal.Task.LOCK).output();
-        if (output.contains("Error")) throw new AssertionError(output);
-        return output.contains("/");
+        var request = UseATerminal.as(actor).running(UseATerminal.Task.LOCK);
+        if (request.isStopped()) {
+            throw new IllegalStateException("this client has released the lock, or crashed");
+        }
+        var output = request.output();
+        if (output.contains("Error")) {
+            throw new AssertionError(output);
+        }
+        var key = output.lines().filter(it -> it.contains("/")).findFirst();
+        // Without a response from the cluster, the client's own belief counts.
+        return key.isPresent()
+                && UseTheApi.as(actor)
+                        .requests()
+                        .race(Duration.ZERO, it -> it.get(RangeQuery.of(key.get())))
+                        .toOptional()
+                        .map(Optional::isPresent)
+                        .orElse(true);
     }
 
     /** Whether the actor acquires the lock within this time. */

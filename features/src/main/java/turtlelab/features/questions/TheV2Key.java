@@ -1,5 +1,6 @@
 package turtlelab.features.questions;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
@@ -10,16 +11,20 @@ import turtlelab.features.abilities.UseTheV2Api;
 /** Questions about v2 keys and the outcome of v2 requests. */
 public final class TheV2Key {
 
+    private static final int KEY_NOT_FOUND = 100;
+
     private TheV2Key() {}
 
     /** Whether there is such a key, by a quorum read at one turtle. */
     public static Question<Boolean> exists(String key, NodeSpec turtle) {
         return Question.about("whether the v2 key exists")
                 .answeredBy(
-                        actor ->
-                                UseTheV2Api.as(actor)
-                                        .send(turtle, "GET", key, "quorum=true")
-                                        .has("node"));
+                        actor -> {
+                            var read =
+                                    UseTheV2Api.as(actor).send(turtle, "GET", key, "quorum=true");
+                            return read.path("errorCode").asInt() != KEY_NOT_FOUND
+                                    && !node(read).isMissingNode();
+                        });
     }
 
     /** The values in a directory, in the order of their keys. */
@@ -29,11 +34,18 @@ public final class TheV2Key {
                         actor -> {
                             var form = "sorted=true&quorum=true";
                             var listed = UseTheV2Api.as(actor).send(turtle, "GET", directory, form);
-                            var nodes = listed.path("node").path("nodes");
+                            var nodes = node(listed).path("nodes");
                             return StreamSupport.stream(nodes.spliterator(), false)
                                     .map(node -> node.path("value").asText())
                                     .collect(Collectors.joining(", "));
                         });
+    }
+
+    private static JsonNode node(JsonNode response) {
+        if (!response.has("node")) {
+            throw new AssertionError("the read failed: " + response);
+        }
+        return response.path("node");
     }
 
     /** The value that the watch returned. */

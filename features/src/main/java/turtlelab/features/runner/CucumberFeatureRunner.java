@@ -2,11 +2,15 @@ package turtlelab.features.runner;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
 import turtlelab.common.base.Json;
+import turtlelab.common.base.StdStreams;
 import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.text.Printable;
 import turtlelab.drivers.exec.CtrlCHandler;
 import turtlelab.features.lab.LabSite;
 import turtlelab.features.lab.RunSettings;
@@ -25,8 +29,10 @@ public final class CucumberFeatureRunner implements FeatureRunner {
     private static final String INTERRUPTED = "labctl: interrupted; cleaning up";
 
     @Override
-    public void listSteps(boolean json, PrintStream out) {
-        out.print(json ? Json.write(StepCatalog.steps()) + "\n" : StepCatalog.text());
+    public void listSteps(TestPlan.Selection selection, boolean json, PrintStream out)
+            throws IOException {
+        var steps = OwnSteps.in(selection).afterTheLibrary();
+        out.print(json ? Json.write(steps) + "\n" : StepCatalog.text(steps));
     }
 
     @Override
@@ -37,7 +43,13 @@ public final class CucumberFeatureRunner implements FeatureRunner {
         var streams = session.streams();
         var locations = new FeatureLocations(session.folder());
         try (var cucumber = new CucumberLauncher(plan.selection())) {
-            int scenarios = new FeaturePrecheck(locations).check(cucumber);
+            var precheck = new FeaturePrecheck(locations, plan.strict());
+            int scenarios = precheck.check(cucumber);
+            precheck.warnings()
+                    .forEach(
+                            it ->
+                                    streams.err()
+                                            .println(Printable.line(ScenarioHooks.WARNING + it)));
             if (plan.output().dryRun()) {
                 streams.out()
                         .println(
@@ -48,20 +60,39 @@ public final class CucumberFeatureRunner implements FeatureRunner {
             }
             prepareProgram(plan, session);
             report.prepare();
-            new RunSettings(plan.lab(), sites(plan), report.evidence(), session).install();
+            var settings =
+                    new RunSettings(
+                            plan.lab(), sites(plan), report.evidence(), session, plan.strict());
+            settings.install();
             var progress = new ProgressPrinter(streams.err(), locations, scenarios);
-            if (!execute(cucumber, progress, report, streams.err())) {
-                return ExitCodes.INTERRUPTED;
+            var stdout = System.out;
+            if (plan.output().json()) {
+                System.setOut(streams.err()); // the user's steps may print
             }
-            if (plan.output().html()) {
-                streams.err().println("Rendering the report.");
-                report.renderHtml();
+            try {
+                return execute(cucumber, progress, report, streams.err())
+                        ? summarize(plan, progress.results(), settings.tested(), streams)
+                        : ExitCodes.INTERRUPTED;
+            } finally {
+                System.setOut(stdout);
+                report.deleteOutcomes();
             }
-            report.deleteOutcomes();
-            var summary = new RunSummary(progress.results(), plan.output());
-            streams.out().println(plan.output().json() ? summary.json() : summary.text());
-            return summary.exitCode();
         }
+    }
+
+    private static int summarize(
+            TestPlan plan, List<ScenarioResult> results, Set<String> labs, StdStreams streams)
+            throws IOException {
+        var tested = labs.isEmpty() ? "no lab" : String.join("; ", labs);
+        var report = new ReportFolder(plan.output().report());
+        report.describeInJunit(tested);
+        if (plan.output().html()) {
+            streams.err().println("Rendering the report.");
+            report.renderHtml(tested);
+        }
+        var summary = new RunSummary(results, tested, plan.output(), plan.strict());
+        streams.out().println(plan.output().json() ? summary.json() : summary.text());
+        return summary.exitCode();
     }
 
     /** Fails once if the engine is missing, instead of in every scenario. */
@@ -76,7 +107,7 @@ public final class CucumberFeatureRunner implements FeatureRunner {
     private static IntFunction<LabSite> sites(TestPlan plan) {
         return plan.runningLab().isPresent()
                 ? new RunningSite(plan.runningLab().get())::withNodes
-                : count -> new TemporarySite(plan.lab().withNodes(count));
+                : count -> new TemporarySite(plan.lab().withNodes(count), plan.relay());
     }
 
     /** Returns false after Ctrl-C. */

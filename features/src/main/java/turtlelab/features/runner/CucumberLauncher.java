@@ -1,5 +1,6 @@
 package turtlelab.features.runner;
 
+import io.cucumber.core.backend.DefaultObjectFactory;
 import io.cucumber.core.options.CommandlineOptionsParser;
 import io.cucumber.plugin.Plugin;
 import java.io.Closeable;
@@ -30,6 +31,14 @@ final class CucumberLauncher implements Closeable {
             jars.add(jar.toUri().toURL());
         }
         classes = new URLClassLoader(jars.toArray(URL[]::new), getClass().getClassLoader());
+        classes.setDefaultAssertionStatus(true);
+    }
+
+    /** Matches the steps without running them. */
+    void dryRun(Plugin listener) {
+        run(
+                List.of("--dry-run", "--object-factory", DefaultObjectFactory.class.getName()),
+                listener);
     }
 
     /** Runs on this thread. Cucumber's failures are thrown, those of scenarios are events. */

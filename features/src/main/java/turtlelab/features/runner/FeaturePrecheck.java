@@ -1,19 +1,20 @@
 package turtlelab.features.runner;
 
-import io.cucumber.core.backend.DefaultObjectFactory;
 import io.cucumber.core.gherkin.FeatureParserException;
 import io.cucumber.plugin.ConcurrentEventListener;
 import io.cucumber.plugin.event.EventPublisher;
+import io.cucumber.plugin.event.Node;
 import io.cucumber.plugin.event.PickleStepTestStep;
 import io.cucumber.plugin.event.Status;
-import io.cucumber.plugin.event.StepDefinedEvent;
 import io.cucumber.plugin.event.TestCaseStarted;
+import io.cucumber.plugin.event.TestSourceParsed;
+import io.cucumber.plugin.event.TestSourceRead;
 import io.cucumber.plugin.event.TestStepFinished;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import turtlelab.common.text.Printable;
@@ -26,12 +27,21 @@ final class FeaturePrecheck implements ConcurrentEventListener {
             Pattern.compile("Failed to parse resource at: (\\S+)");
 
     private final FeatureLocations locations;
-    private final Set<String> patterns = new TreeSet<>();
+    private final boolean isStrict;
+    private final OwnSteps ownSteps = new OwnSteps();
+    private final List<String> warnings = new ArrayList<>();
     private final Set<String> problems = new LinkedHashSet<>();
+    private StepUsageCheck usage = new StepUsageCheck();
     private int scenarios;
 
-    FeaturePrecheck(FeatureLocations locations) {
+    FeaturePrecheck(FeatureLocations locations, boolean isStrict) {
         this.locations = locations;
+        this.isStrict = isStrict;
+    }
+
+    /** What the check found that only a strict run refuses. */
+    List<String> warnings() {
+        return List.copyOf(warnings);
     }
 
     /**
@@ -41,9 +51,7 @@ final class FeaturePrecheck implements ConcurrentEventListener {
      */
     int check(CucumberLauncher cucumber) {
         try {
-            cucumber.run(
-                    List.of("--dry-run", "--object-factory", DefaultObjectFactory.class.getName()),
-                    this);
+            cucumber.dryRun(this);
         } catch (FeatureParserException e) {
             syntaxErrors(String.valueOf(e.getMessage()));
         } catch (RuntimeException e) { // an invalid tag expression, or steps that cannot be loaded
@@ -78,13 +86,38 @@ final class FeaturePrecheck implements ConcurrentEventListener {
 
     @Override
     public void setEventPublisher(EventPublisher publisher) {
+        ownSteps.setEventPublisher(publisher);
+        publisher.registerHandlerFor(TestSourceRead.class, this::checkEncoding);
         publisher.registerHandlerFor(
-                StepDefinedEvent.class, it -> patterns.add(it.getStepDefinition().getPattern()));
+                TestSourceParsed.class,
+                it -> it.getNodes().forEach(node -> checkExamples(it.getUri(), node)));
         publisher.registerHandlerFor(TestStepFinished.class, this::checkStep);
         publisher.registerHandlerFor(TestCaseStarted.class, this::checkScenario);
     }
 
+    private void checkEncoding(TestSourceRead event) {
+        int bad = event.getSource().indexOf('\uFFFD');
+        if (bad >= 0) {
+            int line = (int) event.getSource().substring(0, bad + 1).lines().count();
+            problems.add(
+                    locations.of(event.getUri(), line)
+                            + ": the file is not UTF-8: save it in that encoding");
+        }
+    }
+
+    private void checkExamples(URI feature, Node node) {
+        if (node instanceof Node.Examples examples && examples.elements().isEmpty()) {
+            (isStrict ? problems : warnings)
+                    .add(
+                            locations.of(feature, node.getLocation().getLine())
+                                    + ": these Examples have no rows, so nothing runs");
+        } else if (node instanceof Node.Container<?> container) {
+            container.elements().forEach(it -> checkExamples(feature, it));
+        }
+    }
+
     private void checkScenario(TestCaseStarted event) {
+        usage = new StepUsageCheck();
         scenarios++;
         var scenario = event.getTestCase();
         if (scenario.getTestSteps().stream().noneMatch(PickleStepTestStep.class::isInstance)) {
@@ -97,23 +130,24 @@ final class FeaturePrecheck implements ConcurrentEventListener {
     }
 
     private void checkStep(TestStepFinished event) {
-        if (!(event.getTestStep() instanceof PickleStepTestStep step)
-                || step.getPattern() != null) {
+        if (!(event.getTestStep() instanceof PickleStepTestStep step)) {
             return;
         }
         var location = locations.of(step.getUri(), step.getStep().getLine());
+        if (step.getPattern() != null) {
+            usage.problem(step).ifPresent(it -> problems.add(location + ": " + it));
+            return;
+        }
+        usage.assumeLab();
         var text = step.getStep().getText();
         if (event.getResult().getStatus() == Status.AMBIGUOUS) {
             problems.add(
                     location + ": ambiguous step: " + event.getResult().getError().getMessage());
             return;
         }
-        var listed = patterns.stream().filter(it -> !StepCatalog.aliases().contains(it)).toList();
+        var nearest = new NearestSteps(ownSteps.afterTheLibrary());
         problems.add(
                 "%s: undefined step: %s\n  the nearest of `labctl test --steps`:\n    %s"
-                        .formatted(
-                                location,
-                                text,
-                                String.join("\n    ", NearestSteps.to(text, listed))));
+                        .formatted(location, text, String.join("\n    ", nearest.to(text))));
     }
 }

@@ -1,35 +1,102 @@
 package turtlelab.features.runner;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import org.apache.commons.text.similarity.LongestCommonSubsequence;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import turtlelab.labctl.fault.model.FaultKind;
 
-/** A search for the step patterns that are most like an undefined step. */
+/** A search for the steps that share most words with an undefined one; rare words count most. */
 final class NearestSteps {
     private static final int SUGGESTIONS = 3;
+    private static final double DESCRIPTION_WEIGHT = 0.5;
+    private static final Set<String> FILLERS =
+            Set.of(
+                    "",
+                    "a",
+                    "an",
+                    "the",
+                    "is",
+                    "are",
+                    "be",
+                    "should",
+                    "i",
+                    "of",
+                    "to",
+                    "it",
+                    "and",
+                    "etcd",
+                    "int",
+                    "client",
+                    "limit",
+                    "duration",
+                    "second",
+                    "minute",
+                    "ms",
+                    "s");
+    private static final Map<String, String> SYNONYMS =
+            Map.of(
+                    "node", "turtle", "member", "turtle", "cluster", "lab", "write", "put", "get",
+                    "read", "elect", "agree", "latency", "delay", "output", "print");
 
-    private NearestSteps() {}
+    private final List<Candidate> candidates = new ArrayList<>();
 
-    static List<String> to(String step, List<String> patterns) {
-        var wanted = step.replaceAll("\"[^\"]*\"", "\"\"").replaceAll("\\b[0-9]+\\b", "0");
-        return patterns.stream()
-                .sorted(Comparator.comparingDouble(it -> distance(wanted, example(it))))
+    private record Candidate(String pattern, Set<String> words, Set<String> described) {}
+
+    NearestSteps(List<StepCatalog.Step> steps) {
+        var faults = String.join(" ", Stream.of(FaultKind.values()).map(FaultKind::label).toList());
+        for (var step : steps) {
+            for (var each : step.patterns()) {
+                var pattern = StepCatalog.withoutKeyword(each);
+                var description =
+                        step.description() + (pattern.startsWith("the fault ") ? faults : "");
+                candidates.add(new Candidate(pattern, words(pattern), words(description)));
+            }
+        }
+    }
+
+    List<String> to(String step) {
+        var wanted = words(step.replaceAll("\"[^\"]*\"|'[^']*'", " string "));
+        return candidates.stream()
+                .sorted(Comparator.comparingDouble(it -> -score(wanted, it)))
                 .limit(SUGGESTIONS)
+                .map(Candidate::pattern)
                 .toList();
     }
 
-    /** The pattern as a step with empty arguments. */
-    private static String example(String pattern) {
-        return pattern.replace("{string}", "\"\"")
-                .replace("{int}", "0")
-                .replace("{limit}", "0 seconds")
-                .replace("{turtle}", "turtle1")
-                .replaceAll("\\{\\w*}|[()]", "");
+    /** Each word that the step lacks costs a little, so that the simplest pattern wins. */
+    private double score(Set<String> wanted, Candidate candidate) {
+        double score = 0;
+        for (var word : wanted) {
+            score +=
+                    rarity(word)
+                            * (candidate.words().contains(word)
+                                    ? 1
+                                    : candidate.described().contains(word)
+                                            ? DESCRIPTION_WEIGHT
+                                            : 0);
+        }
+        return score - candidate.words().stream().filter(it -> !wanted.contains(it)).count() / 2.0;
     }
 
-    /** The share of characters that differ, so that short patterns have no advantage. */
-    private static double distance(String one, String other) {
-        double common = new LongestCommonSubsequence().apply(one, other);
-        return 1 - 2 * common / (one.length() + other.length());
+    private double rarity(String word) {
+        return Math.log(
+                candidates.size()
+                        / (1.0
+                                + candidates.stream()
+                                        .filter(it -> it.words().contains(word))
+                                        .count()));
+    }
+
+    private static Set<String> words(String text) {
+        return Stream.of(text.toLowerCase(Locale.ROOT).split("\\P{L}+", -1))
+                .map(it -> it.replaceFirst("(?<=...)(ed|ing|s)$", ""))
+                .filter(it -> !FILLERS.contains(it))
+                .map(it -> SYNONYMS.getOrDefault(it, it).replaceFirst("(?<=...)e$", ""))
+                .collect(Collectors.toSet());
     }
 }

@@ -12,12 +12,14 @@ import io.cucumber.plugin.event.TestCaseStarted;
 import io.cucumber.plugin.event.TestStep;
 import io.cucumber.plugin.event.TestStepFinished;
 import io.cucumber.plugin.event.TestStepStarted;
+import io.cucumber.plugin.event.WriteEvent;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import turtlelab.common.text.Printable;
+import turtlelab.features.steps.ScenarioHooks;
 
 /** A Cucumber listener that prints each step as it runs, and collects the results. */
 final class ProgressPrinter implements ConcurrentEventListener {
@@ -27,6 +29,8 @@ final class ProgressPrinter implements ConcurrentEventListener {
     private final List<ScenarioResult> results = new ArrayList<>();
 
     private volatile boolean isMuted;
+    private final List<String> warnings = new ArrayList<>();
+    private String lastStep = "";
 
     /** Whether the scenario's remaining steps are skipped. */
     private boolean hasEnded;
@@ -53,11 +57,21 @@ final class ProgressPrinter implements ConcurrentEventListener {
                 TestCaseStarted.class, it -> scenarioStarted(it.getTestCase()));
         publisher.registerHandlerFor(TestStepStarted.class, it -> stepStarted(it.getTestStep()));
         publisher.registerHandlerFor(TestStepFinished.class, this::stepFinished);
+        publisher.registerHandlerFor(WriteEvent.class, it -> logged(it.getText()));
         publisher.registerHandlerFor(TestCaseFinished.class, this::scenarioFinished);
+    }
+
+    private void logged(String text) {
+        if (text.startsWith(ScenarioHooks.WARNING)) {
+            warnings.add(text.substring(ScenarioHooks.WARNING.length()));
+            print("  " + Printable.line(text) + "\n");
+        }
     }
 
     private void scenarioStarted(TestCase scenario) {
         hasEnded = false;
+        lastStep = "";
+        warnings.clear();
         print(
                 "[%d/%d] %s (%s)\n"
                         .formatted(
@@ -75,7 +89,11 @@ final class ProgressPrinter implements ConcurrentEventListener {
 
     private void stepFinished(TestStepFinished event) {
         var result = event.getResult();
-        if (!hasEnded && event.getTestStep() instanceof PickleStepTestStep) {
+        if (!hasEnded && event.getTestStep() instanceof PickleStepTestStep step) {
+            lastStep =
+                    result.getStatus() == Status.PASSED
+                            ? ""
+                            : locations.of(step.getUri(), step.getStep().getLine());
             print(String.format(Locale.ROOT, " ... %s, %.1f s\n", status(result), seconds(result)));
         }
         if (result.getError() != null) {
@@ -93,7 +111,9 @@ final class ProgressPrinter implements ConcurrentEventListener {
                         location(scenario),
                         status(result),
                         message(result),
-                        seconds(result)));
+                        seconds(result),
+                        lastStep,
+                        List.copyOf(warnings)));
     }
 
     private String location(TestCase scenario) {

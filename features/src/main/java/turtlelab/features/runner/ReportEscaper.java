@@ -1,7 +1,5 @@
 package turtlelab.features.runner;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -68,12 +66,9 @@ final class ReportEscaper {
         return (char) (PRIVATE_USE + special);
     }
 
-    /** Rewrites a rendered page. */
-    static void unmask(Path page) throws IOException {
-        var text = new String(Files.readAllBytes(page), UTF_8);
-        Files.writeString(
-                page,
-                MASKED.matcher(text)
-                        .replaceAll(it -> "&#%d;".formatted(it.group().charAt(0) - PRIVATE_USE)));
+    /** Rewrites the text of a rendered page. */
+    static String unmask(String page) {
+        return MASKED.matcher(page)
+                .replaceAll(it -> "&#%d;".formatted(it.group().charAt(0) - PRIVATE_USE));
     }
 }

@@ -1,12 +1,16 @@
 package turtlelab.features.runner;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.cucumber.core.plugin.SerenityReporterParallel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import net.thucydides.core.reports.html.HtmlAggregateStoryReporter;
+import org.apache.commons.text.StringEscapeUtils;
 import turtlelab.common.base.IoErrors;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.labctl.cli.support.OptionValues;
@@ -18,6 +22,9 @@ record ReportFolder(Path path) {
 
     private static final String MARKER = ".labctl-report";
 
+    /** Stands for what was tested, which is not known when Serenity reads its settings. */
+    private static final String TESTED = "\uF7FF";
+
     /** Must precede the first use of Serenity, which reads its settings once. */
     void configureSerenity() {
         Map.of(
@@ -26,7 +33,9 @@ record ReportFolder(Path path) {
                         "output.formats",
                         "json",
                         "serenity.project.name",
-                        "labctl test",
+                        "labctl test: " + TESTED,
+                        "webdriver.driver",
+                        "none",
                         "serenity.logging",
                         "NONE",
                         "serenity.take.screenshots",
@@ -84,7 +93,20 @@ record ReportFolder(Path path) {
                 "junit:" + path.resolve(JUNIT));
     }
 
-    void renderHtml() throws IOException {
+    /** Adds what was tested as a property of the suite. */
+    void describeInJunit(String tested) throws IOException {
+        var file = path.resolve(JUNIT);
+        var property =
+                "<properties><property name=\"tested\" value=\"%s\"/></properties>"
+                        .formatted(StringEscapeUtils.escapeXml10(tested));
+        Files.writeString(
+                file,
+                Files.readString(file)
+                        .replaceFirst(
+                                "<testsuite [^>]*>", "$0\n" + Matcher.quoteReplacement(property)));
+    }
+
+    void renderHtml(String tested) throws IOException {
         for (var outcome : entries(outcomes(), ".json")) {
             ReportEscaper.mask(outcome);
         }
@@ -94,7 +116,8 @@ record ReportFolder(Path path) {
         reporter.setGenerateTestOutcomeReports();
         reporter.generateReportsForTestResultsFrom(outcomes().toFile());
         for (var page : entries(path, ".html")) {
-            ReportEscaper.unmask(page);
+            var text = ReportEscaper.unmask(new String(Files.readAllBytes(page), UTF_8));
+            Files.writeString(page, text.replace(TESTED, StringEscapeUtils.escapeHtml4(tested)));
         }
     }
 

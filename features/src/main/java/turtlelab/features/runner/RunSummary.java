@@ -8,27 +8,46 @@ import turtlelab.common.text.Printable;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.test.TestPlan;
 
-/** The results of a run as text, JSON and an exit code. */
-record RunSummary(List<ScenarioResult> results, TestPlan.Output output) {
+/**
+ * The results of a run as text, JSON and an exit code.
+ *
+ * @param tested engine, version, driver and TLS
+ */
+record RunSummary(
+        List<ScenarioResult> results, String tested, TestPlan.Output output, boolean isStrict) {
 
     /** A run in which nothing passed has shown nothing. */
     int exitCode() {
-        if (count(ScenarioResult.FAILED) > 0) {
+        if (count(ScenarioResult.FAILED) > 0 || failsForSkips()) {
             return ExitCodes.CHECK_FAILED;
         }
         return count(ScenarioResult.PASSED) > 0 ? ExitCodes.OK : ExitCodes.INCONCLUSIVE;
     }
 
+    private boolean failsForSkips() {
+        return isStrict && count(ScenarioResult.SKIPPED) > 0;
+    }
+
     String text() {
         var lines = new ArrayList<String>();
-        results.stream()
-                .filter(it -> it.status().equals(ScenarioResult.FAILED))
-                .forEach(
-                        it ->
-                                lines.add(
-                                        Printable.line(
-                                                "Failed: %s (%s)"
-                                                        .formatted(it.name(), it.location()))));
+        for (var it : results) {
+            var scenario = "%s (%s)".formatted(it.name(), it.location());
+            it.warnings().forEach(warning -> lines.add("Warning: " + scenario + ": " + warning));
+            if (it.status().equals(ScenarioResult.FAILED)) {
+                lines.add("Failed: " + scenario);
+            } else if (it.status().equals(ScenarioResult.SKIPPED)) {
+                lines.add(
+                        "Skipped: "
+                                + scenario
+                                + ": "
+                                + it.message().replaceFirst("^skipped: ", ""));
+            }
+        }
+        if (failsForSkips()) {
+            lines.add("With --strict, a skipped scenario fails the run.");
+        }
+        lines.add("Tested: " + tested + ".");
+        lines.replaceAll(Printable::line);
         lines.add(
                 "Scenarios: %d passed, %d failed, %d skipped."
                         .formatted(
@@ -47,6 +66,7 @@ record RunSummary(List<ScenarioResult> results, TestPlan.Output output) {
         List.of(ScenarioResult.PASSED, ScenarioResult.FAILED, ScenarioResult.SKIPPED)
                 .forEach(it -> json.put(it, count(it)));
         json.put("report", output.report().toString());
+        json.put("tested", tested);
         json.put("scenarios", results);
         return Json.write(json);
     }

@@ -12,6 +12,7 @@ import turtlelab.labctl.cli.test.TestPlan;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.RelayMode;
 
 /** The training run for the AOT cache: labctl's own, and a scenario that needs no lab. */
 public final class RunnerAotTraining {
@@ -20,7 +21,7 @@ public final class RunnerAotTraining {
             Feature: Training
               Scenario: No lab
                 When 0 seconds pass
-                Then "key" was not acknowledged to Ada
+                And I wait 0 ms
             """;
 
     private RunnerAotTraining() {}
@@ -37,7 +38,15 @@ public final class RunnerAotTraining {
                             List.of(file.toUri().toString()), "", "", List.of(), List.of());
             var lab = LiveLab.on(LabFile.defaults(), new LabFolder(folder.resolve(LabFolder.NAME)));
             var output = new TestPlan.Output(folder.resolve("report"), true, false, false);
-            var plan = new TestPlan(selection, lab.lab(), Optional.of(lab), 1, output);
+            var plan =
+                    new TestPlan(
+                            selection,
+                            lab.lab(),
+                            Optional.of(lab),
+                            RelayMode.ALL,
+                            1,
+                            false,
+                            output);
             exit = new CucumberFeatureRunner().run(plan, Labctl.session(Map.of(), folder));
         } finally {
             FileTree.remove(folder);

@@ -1,6 +1,5 @@
 package turtlelab.features.runner;
 
-import io.cucumber.java.en.And;
 import io.cucumber.java.en.Given;
 import io.cucumber.java.en.Then;
 import io.cucumber.java.en.When;
@@ -14,12 +13,14 @@ import org.apache.commons.text.WordUtils;
 import turtlelab.features.steps.AuthSteps;
 import turtlelab.features.steps.CheckerSteps;
 import turtlelab.features.steps.CommandSteps;
+import turtlelab.features.steps.ConnectionSteps;
 import turtlelab.features.steps.FaultSteps;
 import turtlelab.features.steps.KvSteps;
 import turtlelab.features.steps.LabSteps;
 import turtlelab.features.steps.LeaseSteps;
 import turtlelab.features.steps.LockSteps;
 import turtlelab.features.steps.MemberSteps;
+import turtlelab.features.steps.OutputSteps;
 import turtlelab.features.steps.ProcessSteps;
 import turtlelab.features.steps.SnapshotSteps;
 import turtlelab.features.steps.StepDoc;
@@ -44,6 +45,8 @@ final class StepCatalog {
                     CheckerSteps.class,
                     CommandSteps.class,
                     ProcessSteps.class,
+                    OutputSteps.class,
+                    ConnectionSteps.class,
                     V2Steps.class);
 
     private StepCatalog() {}
@@ -66,18 +69,10 @@ final class StepCatalog {
                 .toList();
     }
 
-    /** The former spellings, which work but are not listed. */
-    static List<String> aliases() {
-        return methods()
-                .flatMap(it -> Stream.of(it.getAnnotationsByType(And.class)))
-                .map(And::value)
-                .toList();
-    }
-
-    static String text() {
+    static String text(List<Step> steps) {
         var text = new StringBuilder();
         var topic = "";
-        for (var step : steps()) {
+        for (var step : steps) {
             if (!step.topic().equals(topic)) {
                 text.append(topic.isEmpty() ? "" : "\n").append(step.topic()).append(":\n");
                 topic = step.topic();
@@ -90,7 +85,7 @@ final class StepCatalog {
         return text.toString();
     }
 
-    private static Stream<Method> methods() {
+    static Stream<Method> methods() {
         return LIBRARY.stream()
                 .flatMap(
                         type ->
@@ -103,7 +98,16 @@ final class StepCatalog {
         return Objects.requireNonNull(element.getAnnotation(StepDoc.class));
     }
 
-    private static List<String> patterns(Method method) {
+    /** Whether Cucumber's location of a step definition is in the library. */
+    static boolean isOurs(String codeLocation) {
+        return codeLocation.startsWith(StepDoc.class.getPackageName() + ".");
+    }
+
+    static String withoutKeyword(String pattern) {
+        return pattern.substring(pattern.indexOf(' ') + 1);
+    }
+
+    static List<String> patterns(Method method) {
         return Stream.of(
                         Stream.of(method.getAnnotationsByType(Given.class))
                                 .map(it -> "Given " + it.value()),

@@ -20,8 +20,15 @@ public final class Expect {
         MatcherAssert.assertThat(question.getSubject() + ":", question.answeredBy(actor), expected);
     }
 
-    /** Polls until the answer matches. Unlike Serenity's {@code eventually}, Ctrl-C ends it. */
+    /**
+     * Polls until the answer matches in time. Unlike Serenity's {@code eventually}, Ctrl-C ends it.
+     */
     public static <T> void within(
+            Duration limit, Actor actor, Question<T> question, Matcher<? super T> expected) {
+        Waits.inTime(limit, () -> poll(limit, actor, question, expected));
+    }
+
+    private static <T> void poll(
             Duration limit, Actor actor, Question<T> question, Matcher<? super T> expected) {
         var last = new AtomicReference<Supplier<T>>();
         var _ =

@@ -13,6 +13,7 @@ import java.util.Optional;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.Question;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.features.abilities.RunCommands;
 import turtlelab.features.abilities.UseTheApi;
 import turtlelab.features.base.Skip;
 import turtlelab.features.base.Waits;
@@ -94,6 +95,7 @@ public final class FaultSteps {
     @StepDoc(order = 10, value = "SIGTERM; waits until it has exited.")
     @When("{turtle} is stopped")
     public void isStopped(NodeSpec turtle) {
+        RunCommands.as(theOperator()).markFault();
         theOperator().attemptsTo(InjectFaults.byStopping(turtle));
     }
 
@@ -102,6 +104,7 @@ public final class FaultSteps {
             value = "Stops it gracefully if it runs, starts it, and waits until it is healthy.")
     @When("{turtle} is restarted")
     public void isRestarted(NodeSpec turtle) {
+        RunCommands.as(theOperator()).markFault();
         theOperator().attemptsTo(InjectFaults.byStopping(turtle), InjectFaults.byStarting(turtle));
     }
 
@@ -110,6 +113,7 @@ public final class FaultSteps {
             value = "Heals the scenario's faults, and waits until every node is healthy.")
     @When("the lab is healed")
     public void isHealed() {
+        RunCommands.as(theOperator()).requireNoBypass();
         theOperator().attemptsTo(InjectFaults.healAll());
     }
 
@@ -138,15 +142,15 @@ public final class FaultSteps {
         client.attemptsTo(ReadFromPausedNode.of(key, oldLeader()));
     }
 
-    @StepDoc(order = 16, value = "That read failed, or returned another value.")
+    @StepDoc(order = 16, value = "The client's latest read failed, or returned another value.")
     @Then("the read of {client} did not return {string}")
     @And("the answer that {client} got is not {string}")
     public void didNotReturn(Actor client, String value) {
         Expect.that(
                 client,
                 Question.about("the value that was read")
-                        .answeredBy(it -> UseTheApi.as(it).lastReply()),
-                not(Optional.of(value)));
+                        .answeredBy(it -> UseTheApi.as(it).lastRead()),
+                not(value));
     }
 
     private static void inject(String text) {

@@ -3,13 +3,16 @@ package turtlelab.features.steps;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
 import static turtlelab.features.steps.StepParameters.theLab;
+import static turtlelab.features.steps.StepParameters.theOperator;
 
+import io.cucumber.datatable.DataTable;
 import io.cucumber.java.en.And;
 import io.cucumber.java.en.Given;
 import io.cucumber.java.en.Then;
 import io.cucumber.java.en.When;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.Question;
 import turtlelab.common.client.RangeQuery;
@@ -17,6 +20,7 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.UseTheApi;
 import turtlelab.features.lab.ClusterRequests;
 import turtlelab.features.questions.TheKeyValue;
+import turtlelab.features.questions.TheWrites;
 import turtlelab.features.tasks.PutValue;
 
 /** Steps for keys and their guarantees. */
@@ -29,7 +33,7 @@ public final class KvSteps {
     @Given("{client} has put {string} = {string}")
     @When("{client} puts {string} = {string}")
     public void puts(Actor client, String key, String value) {
-        client.attemptsTo(new PutValue(key, value).within(ClusterRequests.TIMEOUT));
+        client.attemptsTo(new PutValue(key, value).anywhere());
     }
 
     @StepDoc(order = 2, value = "Puts `key-1` = `value-1`, and so on.")
@@ -61,20 +65,22 @@ public final class KvSteps {
 
     @StepDoc(
             order = 6,
-            value = "No put of this key by the client was acknowledged. It may still be applied.")
+            value =
+                    "The client has sent puts of this key, and none was acknowledged. They may"
+                            + " still be applied.")
     @Then("{string} was not acknowledged to {client}")
     public void wasNotAcknowledged(String key, Actor client) {
         Expect.that(
                 client,
                 Question.about("whether a put was acknowledged")
-                        .answeredBy(it -> UseTheApi.as(it).acknowledged().containsKey(key)),
+                        .answeredBy(it -> UseTheApi.as(it).wasAcknowledged(key)),
                 is(false));
     }
 
     @StepDoc(order = 7, value = "The cluster accepts writes.")
     @Then("within {limit} a put of {string} = {string} by {client} is acknowledged")
     public void isAcknowledged(Duration limit, String key, String value, Actor client) {
-        client.attemptsTo(new PutValue(key, value).within(limit));
+        Expect.within(limit, client, new PutValue(key, value).isAcknowledged(), is(true));
     }
 
     @StepDoc(
@@ -82,25 +88,25 @@ public final class KvSteps {
             value = "A linearizable read, at any node that can serve it within 10 seconds.")
     @Then("{client} reads {string} = {string}")
     public void reads(Actor client, String key, String value) {
-        Expect.that(client, TheKeyValue.of(key), is(value));
+        Expect.that(client, TheKeyValue.of(key, ClusterRequests.TIMEOUT), is(value));
     }
 
     @StepDoc(order = 9, value = "The key does not exist.")
     @Then("{client} reads no {string}")
     public void readsNothing(Actor client, String key) {
-        Expect.that(client, TheKeyValue.of(key), is(TheKeyValue.MISSING));
+        Expect.that(client, TheKeyValue.of(key, ClusterRequests.TIMEOUT), is(TheKeyValue.MISSING));
     }
 
     @StepDoc(order = 10, value = "Repeats the read until it returns the value.")
     @Then("within {limit} {client} reads {string} = {string}")
     public void eventuallyReads(Duration limit, Actor client, String key, String value) {
-        Expect.within(limit, client, TheKeyValue.of(key), is(value));
+        Expect.within(limit, client, TheKeyValue.of(key, Duration.ZERO), is(value));
     }
 
     @StepDoc(order = 11, value = "Repeats the read until the key is gone.")
     @Then("within {limit} {client} reads no {string}")
     public void eventuallyReadsNothing(Duration limit, Actor client, String key) {
-        Expect.within(limit, client, TheKeyValue.of(key), is(TheKeyValue.MISSING));
+        Expect.within(limit, client, TheKeyValue.of(key, Duration.ZERO), is(TheKeyValue.MISSING));
     }
 
     @StepDoc(order = 12, value = "One linearizable read at one node.")
@@ -123,15 +129,51 @@ public final class KvSteps {
         Expect.that(client, TheKeyValue.at(turtle, RangeQuery.of(key).serializable()), is(value));
     }
 
-    @StepDoc(order = 15, value = "No acknowledged write of the client is lost.")
+    @StepDoc(
+            order = 15,
+            value =
+                    "No acknowledged write of the client is lost, apart from those whose lease has"
+                            + " ended.")
     @Then("within {limit} everything that {client} put is readable at every turtle")
     public void nothingIsLost(Duration limit, Actor client) {
-        Expect.within(limit, client, TheKeyValue.lostFrom(theLab().turtles()), is(empty()));
+        Expect.within(limit, client, TheWrites.lostFrom(theLab().turtles()), is(empty()));
     }
 
     @StepDoc(order = 16, value = "The same at one node.")
     @Then("within {limit} everything that {client} put is readable at {turtle}")
     public void nothingIsLostAt(Duration limit, Actor client, NodeSpec turtle) {
-        Expect.within(limit, client, TheKeyValue.lostFrom(List.of(turtle)), is(empty()));
+        Expect.within(limit, client, TheWrites.lostFrom(List.of(turtle)), is(empty()));
+    }
+
+    @StepDoc(order = 0, value = "Puts each row of a table of key and value.")
+    @Given("the initial keys:")
+    public void theInitialKeys(DataTable table) {
+        if (table.width() != 2) {
+            throw new IllegalArgumentException("the table needs two columns: key and value");
+        }
+        for (var row : table.cells()) {
+            puts(
+                    theOperator(),
+                    Objects.requireNonNullElse(row.getFirst(), ""),
+                    Objects.requireNonNullElse(row.getLast(), ""));
+        }
+    }
+
+    @StepDoc(order = 17, value = "No node commits a write now. The attempts change no key.")
+    @Then("writes fail")
+    public void writesFail() {
+        writesFailWithin(Duration.ZERO);
+    }
+
+    @StepDoc(order = 18, value = "Repeats that. An attempt can take two seconds to time out.")
+    @Then("within {limit} writes fail")
+    public void writesFailWithin(Duration limit) {
+        Expect.within(limit, theOperator(), TheWrites.succeed(), is(false));
+    }
+
+    @StepDoc(order = 19, value = "Some node commits such a write.")
+    @Then("within {limit} writes succeed")
+    public void writesSucceed(Duration limit) {
+        Expect.within(limit, theOperator(), TheWrites.succeed(), is(true));
     }
 }

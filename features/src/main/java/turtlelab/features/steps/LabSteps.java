@@ -51,33 +51,45 @@ public final class LabSteps {
         ScenarioLabHolder.current().provideGrown(checked(turtles));
     }
 
-    @StepDoc(order = 4, value = "Every node can serve a linearizable read.")
+    @StepDoc(order = 4, value = "Every node can serve a linearizable read now.")
+    @Then("every turtle is healthy")
+    public void everyTurtleIsHealthyNow() {
+        everyTurtleIsHealthy(Duration.ZERO);
+    }
+
+    @StepDoc(order = 5, value = "Repeats that.")
     @Then("within {limit} every turtle is healthy")
     public void everyTurtleIsHealthy(Duration limit) {
         Expect.within(limit, theOperator(), TheHealth.unhealthyNodes(), is(empty()));
     }
 
-    @StepDoc(order = 5, value = "The node can serve a linearizable read.")
+    @StepDoc(order = 6, value = "The node can serve a linearizable read.")
     @Then("within {limit} {turtle} is healthy")
     public void isHealthy(Duration limit, NodeSpec turtle) {
-        Expect.within(limit, theOperator(), TheHealth.of(turtle), is(NodeHealth.HEALTHY));
+        Expect.within(
+                limit, theOperator(), TheHealth.of(theLab().known(turtle)), is(NodeHealth.HEALTHY));
     }
 
-    @StepDoc(order = 6, value = "The node responds, but cannot serve a linearizable read.")
+    @StepDoc(order = 7, value = "The node responds, but cannot serve a linearizable read.")
     @Then("within {limit} {turtle} is unhealthy")
     @And("within {limit} {turtle} answers that it is unhealthy")
     public void isUnhealthy(Duration limit, NodeSpec turtle) {
-        Expect.within(limit, theOperator(), TheHealth.of(turtle), is(NodeHealth.UNHEALTHY));
+        Expect.within(
+                limit,
+                theOperator(),
+                TheHealth.of(theLab().known(turtle)),
+                is(NodeHealth.UNHEALTHY));
     }
 
-    @StepDoc(order = 7, value = "The node's process has ended.")
+    @StepDoc(order = 8, value = "The node's process has ended.")
     @Then("within {limit} {turtle} has exited")
     @And("within {limit} {turtle} has stopped by itself")
     public void hasExited(Duration limit, NodeSpec turtle) {
-        Expect.within(limit, theOperator(), TheHealth.of(turtle), is(NodeHealth.STOPPED));
+        Expect.within(
+                limit, theOperator(), TheHealth.of(theLab().known(turtle)), is(NodeHealth.STOPPED));
     }
 
-    @StepDoc(order = 8, value = "The end of the log of a node that has exited contains the text.")
+    @StepDoc(order = 9, value = "The end of the log of a node that has exited contains the text.")
     @Then("its log contains {string}")
     @And("its log says {string}")
     public void itsLogContains(String text) {
@@ -94,7 +106,7 @@ public final class LabSteps {
     }
 
     @StepDoc(
-            order = 9,
+            order = 10,
             value = "The last line of `etcdctl cluster-health`, such as \"cluster is degraded\".")
     @Then("within {limit} the v2 health check reports {string}")
     @And("within {limit} labctl says {string}")
@@ -103,11 +115,12 @@ public final class LabSteps {
     }
 
     @StepDoc(
-            order = 10,
+            order = 11,
             value = "Lets a fault or workload act. To wait for a condition, use a `within` step.")
-    @When("{int} second(s) pass(es)")
-    public void timePasses(int seconds) throws InterruptedException {
-        Clock.SYSTEM.pause(Duration.ofSeconds(seconds));
+    @When("{duration} pass(es)")
+    @When("I wait {duration}")
+    public void timePasses(Duration length) throws InterruptedException {
+        Clock.SYSTEM.pause(length);
     }
 
     private static int checked(int turtles) {

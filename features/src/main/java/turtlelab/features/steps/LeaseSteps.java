@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import net.serenitybdd.screenplay.Actor;
+import turtlelab.features.base.Waits;
 import turtlelab.features.questions.TheKeys;
 import turtlelab.features.tasks.UseALease;
 
@@ -50,19 +51,24 @@ public final class LeaseSteps {
         client.attemptsTo(UseALease.revoked());
     }
 
-    @StepDoc(order = 6, value = "Every read during this time finds both keys.")
-    @Then("for {int} seconds {string} and {string} exist")
-    @And("for {int} seconds {string} and {string} stay")
-    public void exist(int seconds, String one, String other) {
-        Expect.that(
-                theOperator(),
-                TheKeys.stay(List.of(one, other), Duration.ofSeconds(seconds)),
-                is(true));
+    @StepDoc(
+            order = 6,
+            value = "Every read during this time finds both keys, and at least one succeeds.")
+    @Then("for {duration} {string} and {string} exist")
+    @And("for {duration} {string} and {string} stay")
+    public void exist(Duration length, String one, String other) {
+        Expect.that(theOperator(), TheKeys.stay(List.of(one, other), length), is(true));
     }
 
-    @StepDoc(order = 7, value = "Both keys are deleted, and no read finds only one.")
+    @StepDoc(
+            order = 7,
+            value = "Both keys have existed and are deleted, and no read finds only one.")
     @Then("within {limit} {string} and {string} are gone together")
     public void areGone(Duration limit, String one, String other) {
-        Expect.that(theOperator(), TheKeys.disappearTogether(List.of(one, other), limit), is(true));
+        var keys = List.of(one, other);
+        Waits.inTime(
+                limit,
+                () -> Expect.that(theOperator(), TheKeys.disappearTogether(keys, limit), is(true)));
+        Expect.that(theOperator(), TheKeys.haveExisted(keys), is(true));
     }
 }

@@ -65,13 +65,13 @@ public final class LockSteps {
     }
 
     @StepDoc(order = 7, value = "Mutual exclusion: the client keeps waiting.")
-    @Then("for {int} seconds {client} does not acquire the lock")
-    @And("for {int} seconds {client} does not get it")
-    public void doesNotAcquireIt(int seconds, Actor client) {
-        Expect.that(client, TheLockHolder.isMeWithin(Duration.ofSeconds(seconds)), is(false));
+    @Then("for {duration} {client} does not acquire the lock")
+    @And("for {duration} {client} does not get it")
+    public void doesNotAcquireIt(Duration length, Actor client) {
+        Expect.that(client, TheLockHolder.isMeWithin(length), is(false));
     }
 
-    @StepDoc(order = 8, value = "The client's request has been granted.")
+    @StepDoc(order = 8, value = "The client's request has been granted, and its key still exists.")
     @Then("within {limit} {client} holds the lock")
     public void holdsWithin(Duration limit, Actor client) {
         Expect.within(limit, client, TheLockHolder.isMe(), is(true));

@@ -1,51 +1,77 @@
 package turtlelab.features.steps;
 
 import java.time.Duration;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.hamcrest.Matcher;
 import turtlelab.features.base.Waits;
 import turtlelab.features.process.ProcessGroup;
+import turtlelab.features.process.ProcessOutput;
 
 /** Checks of a command's exit code and output. A failure shows the end of the output. */
 final class ProcessChecks {
-    private static final int SHOWN_CHARACTERS = 2000;
-
     private ProcessChecks() {}
 
     static void exitCode(ProcessGroup process, Duration limit, Matcher<Integer> expected) {
-        int code = process.await(limit).orElseThrow(() -> failure(process, "it is still running"));
-        if (!expected.matches(code)) {
-            throw failure(
-                    process,
-                    "expected an exit code that %s, but it was %d".formatted(expected, code));
-        }
+        var output = process.outputFrom(0);
+        Waits.inTime(
+                limit,
+                () -> {
+                    int code =
+                            process.await(limit)
+                                    .orElseThrow(() -> output.failure("it is still running"));
+                    if (!expected.matches(code)) {
+                        throw output.failure(
+                                "expected an exit code that %s, but it was %d"
+                                        .formatted(expected, code));
+                    }
+                });
     }
 
     static void isRunning(ProcessGroup process) {
         var code = process.await(Duration.ZERO);
         if (code.isPresent()) {
-            throw failure(process, "it has exited with " + code.getAsInt());
+            throw process.outputFrom(0).failure("it has exited with " + code.getAsInt());
         }
     }
 
-    static void prints(ProcessGroup process, Duration limit, String text) {
-        if (!Waits.until(limit, () -> process.output().contains(text))) {
-            throw failure(process, "the output does not contain \"%s\"".formatted(text));
+    static void prints(ProcessOutput output, Duration limit, String text, int times) {
+        if (text.isEmpty() || times < 1) {
+            throw new IllegalArgumentException(
+                    "this step would always pass: name a text, at least once");
         }
+        var literal = Pattern.compile(text, Pattern.LITERAL);
+        await(
+                output,
+                limit,
+                it -> literal.matcher(it).results().limit(times).count() == times,
+                "the output does not contain \"%s\"%s"
+                        .formatted(text, times == 1 ? "" : " " + times + " times"));
     }
 
-    static void hasNotPrinted(ProcessGroup process, String text) {
-        if (process.output().contains(text)) {
-            throw failure(process, "the output contains \"%s\"".formatted(text));
-        }
-        if (process.isOutputTruncated()) {
-            throw failure(process, "the output exceeds 1 MiB, so not all of it was searched");
-        }
+    static void printsMatch(ProcessOutput output, Duration limit, String regex) {
+        var isMatch = Pattern.compile(regex).asPredicate();
+        await(output, limit, it -> it.lines().anyMatch(isMatch), "no line matches " + regex);
     }
 
-    private static AssertionError failure(ProcessGroup process, String problem) {
-        var output = process.output();
-        var end = output.substring(Math.max(0, output.length() - SHOWN_CHARACTERS));
-        return new AssertionError(
-                problem + (end.isBlank() ? "; it printed nothing" : "; it printed:\n" + end));
+    private static void await(
+            ProcessOutput output, Duration limit, Predicate<String> wanted, String problem) {
+        Waits.inTime(
+                limit,
+                () -> {
+                    if (!Waits.until(limit, () -> wanted.test(output.text()))) {
+                        throw output.failure(problem);
+                    }
+                });
+    }
+
+    /** Fails if the text is in the output, or appears during this time. */
+    static void doesNotPrint(ProcessOutput output, Duration length, String text) {
+        if (Waits.until(length, () -> output.text().contains(text))) {
+            throw output.failure("the output contains \"%s\"".formatted(text));
+        }
+        if (output.isTruncated()) {
+            throw output.failure("the output exceeds 1 MiB, so not all of it was searched");
+        }
     }
 }

@@ -10,6 +10,7 @@ import java.time.Duration;
 import org.hamcrest.Matchers;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.features.abilities.RunCommands;
+import turtlelab.features.process.ProcessGroup;
 import turtlelab.labctl.lab.Signal;
 
 /** Steps for a program that runs beside the scenario. */
@@ -20,8 +21,8 @@ public final class ProcessSteps {
     @StepDoc(
             order = 1,
             value =
-                    "Starts it like a command, under a name of your choice. It is killed at the end"
-                            + " of the scenario.")
+                    "Starts it like a command, with endpoints of its own, under a name of your"
+                            + " choice. It is killed at the end of the scenario.")
     @When("I start {string} as {process}")
     public void start(String script, String name) {
         commands().start(name, script);
@@ -31,6 +32,7 @@ public final class ProcessSteps {
     @StepDoc(order = 2, value = "SIGSTOP to the process and its children.")
     @When("the process {process} is paused")
     public void isPaused(String name) {
+        commands().markFault();
         signal(name, Signal.STOP, "paused");
     }
 
@@ -43,16 +45,15 @@ public final class ProcessSteps {
     @StepDoc(order = 4, value = "SIGTERM; waits until it has exited.")
     @When("the process {process} is stopped")
     public void isStopped(String name) {
-        signal(name, Signal.TERM, "stopped");
-        commands().named(name).signal(Signal.CONT);
-        ProcessChecks.exitCode(commands().named(name), STOP_TIMEOUT, Matchers.any(Integer.class));
+        var process = end(name, Signal.TERM, "stopped");
+        process.signal(Signal.CONT);
+        ProcessChecks.exitCode(process, STOP_TIMEOUT, Matchers.any(Integer.class));
     }
 
     @StepDoc(order = 5, value = "SIGKILL.")
     @When("the process {process} is killed")
     public void isKilled(String name) {
-        signal(name, Signal.KILL, "killed");
-        commands().named(name).close();
+        end(name, Signal.KILL, "killed").close();
     }
 
     @StepDoc(
@@ -60,36 +61,35 @@ public final class ProcessSteps {
             value = "Kills it if it runs, and starts its command again with empty output.")
     @When("the process {process} is restarted")
     public void isRestarted(String name) {
+        commands().markFault();
         commands().restart(name);
         addToTimeline("restarted", name);
     }
 
-    @StepDoc(order = 7, value = "Searches its stdout and stderr since its start.")
-    @Then("within {limit} the process {process} prints {string}")
-    public void prints(Duration limit, String name, String text) {
-        ProcessChecks.prints(commands().named(name), limit, text);
-    }
-
-    @StepDoc(order = 8, value = "The text is not in its output so far.")
-    @Then("the process {process} has not printed {string}")
-    public void hasNotPrinted(String name, String text) {
-        ProcessChecks.hasNotPrinted(commands().named(name), text);
-    }
-
-    @StepDoc(order = 9, value = "It has not exited.")
+    @StepDoc(order = 7, value = "It has not exited.")
     @Then("the process {process} is running")
     public void isRunning(String name) {
-        ProcessChecks.isRunning(commands().named(name));
+        ProcessChecks.isRunning(commands().named(name).group());
     }
 
-    @StepDoc(order = 10, value = "Waits for its exit code.")
+    @StepDoc(
+            order = 8,
+            value = "Waits for its exit code. An exit that no step causes or checks is a warning.")
     @Then("within {limit} the process {process} exits with {int}")
     public void exitsWith(Duration limit, String name, int code) {
-        ProcessChecks.exitCode(commands().named(name), limit, is(code));
+        ProcessChecks.exitCode(commands().named(name).group(), limit, is(code));
+        commands().named(name).expectExit();
+    }
+
+    private static ProcessGroup end(String name, Signal signal, String event) {
+        commands().markFault();
+        signal(name, signal, event);
+        commands().named(name).expectExit();
+        return commands().named(name).group();
     }
 
     private static void signal(String name, Signal signal, String event) {
-        var process = commands().named(name);
+        var process = commands().named(name).group();
         ProcessChecks.isRunning(process);
         process.signal(signal);
         addToTimeline(event, name);

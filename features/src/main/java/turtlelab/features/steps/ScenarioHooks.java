@@ -7,16 +7,19 @@ import io.cucumber.java.AfterAll;
 import io.cucumber.java.Before;
 import io.cucumber.java.BeforeStep;
 import io.cucumber.java.Scenario;
+import io.cucumber.java.Status;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import net.serenitybdd.core.Serenity;
 import net.serenitybdd.screenplay.actors.Cast;
 import net.serenitybdd.screenplay.actors.OnStage;
 import turtlelab.common.client.Login;
 import turtlelab.drivers.Drivers;
+import turtlelab.drivers.api.DriverCapability;
 import turtlelab.drivers.local.LocalDriver;
 import turtlelab.features.abilities.RunCommands;
 import turtlelab.features.abilities.RunTheLab;
@@ -32,6 +35,9 @@ import turtlelab.labctl.lab.Engine;
 
 /** Cucumber hooks that skip scenarios by tag, give actors their abilities, and clean up. */
 public final class ScenarioHooks {
+    /** The beginning of a scenario's log entry that the summary repeats. */
+    public static final String WARNING = "Warning: ";
+
     private static final String NEEDS = "@needs-";
     private static final AtomicBoolean CANCELLED = new AtomicBoolean();
 
@@ -52,16 +58,23 @@ public final class ScenarioHooks {
     @Before(order = 1)
     public void skipByTags(Scenario scenario) {
         var lab = RunSettings.current().lab();
-        var capabilities =
-                Drivers.open(lab.driver(), Path.of("")).capabilities().stream()
-                        .map(it -> NEEDS + it.name().toLowerCase(Locale.ROOT).replace('_', '-'))
-                        .toList();
+        var capabilities = Drivers.open(lab.driver(), Path.of("")).capabilities();
         for (var tag : scenario.getSourceTagNames()) {
             boolean isMet =
                     switch (tag) {
                         case "@only-local" -> lab.driver().equals(LocalDriver.NAME);
                         case "@only-turtled" -> lab.engine() == Engine.TURTLED;
-                        default -> !tag.startsWith(NEEDS) || capabilities.contains(tag);
+                        default ->
+                                Stream.of(DriverCapability.values())
+                                        .filter(
+                                                it ->
+                                                        tag.equals(
+                                                                NEEDS
+                                                                        + it.name()
+                                                                                .toLowerCase(
+                                                                                        Locale
+                                                                                                .ROOT)))
+                                        .allMatch(capabilities::contains);
                     };
             Skip.unless(
                     isMet,
@@ -101,6 +114,21 @@ public final class ScenarioHooks {
         ScenarioLabHolder.current()
                 .labIfAny()
                 .ifPresent(it -> it.variables().forEach(System::setProperty));
+    }
+
+    /** A scenario whose steps have passed can still have lost a process. */
+    @After(order = Integer.MAX_VALUE)
+    public void checkProcesses(Scenario scenario) {
+        if (!hasSlot || scenario.getStatus() != Status.PASSED) {
+            return;
+        }
+        var commands = RunCommands.as(theOperator());
+        commands.requireNoBypass();
+        var exits = commands.findUnexpectedExits();
+        if (RunSettings.current().strict() && !exits.isEmpty()) {
+            throw new AssertionError(String.join("; ", exits));
+        }
+        exits.forEach(it -> scenario.log(WARNING + it));
     }
 
     /** Runs after the hooks of the step classes: a lower order runs later. */

@@ -2,21 +2,29 @@ package turtlelab.features.steps;
 
 import io.cucumber.java.ParameterType;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.actors.OnStage;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.features.abilities.RunCommands;
 import turtlelab.features.lab.ScenarioLab;
 import turtlelab.features.lab.ScenarioLabHolder;
 
 /** The Cucumber parameter types of the steps, and the operator actor. */
 public final class StepParameters {
     private static final String NAME = "[\\p{L}][\\p{L}\\p{N}_.-]*";
+    private static final String TIME = "([0-9]{1,6}) ?(milliseconds?|ms|seconds?|minutes?)";
 
     /** A client of the cluster, with its own login, watch, lease and lock. */
     @ParameterType(NAME)
     public Actor client(String name) {
+        if (RunCommands.as(theOperator()).isProcess(name)) {
+            throw new IllegalArgumentException(
+                    "%s is a process, and this step would act in its place: use a step for processes, or another name for the client"
+                            .formatted(name));
+        }
         return OnStage.stage().shineSpotlightOn(name);
     }
 
@@ -32,10 +40,32 @@ public final class StepParameters {
         return name;
     }
 
-    /** A timeout, scaled by {@link TestTimeouts}. */
-    @ParameterType("([0-9]{1,6}) seconds?")
-    public Duration limit(String seconds) {
-        return TestTimeouts.ofSeconds(Long.parseLong(seconds));
+    /** Two or more of them. */
+    @ParameterType(NAME + "(?:(?:, |,? and )" + NAME + ")+")
+    public List<String> processes(String names) {
+        return List.of(names.split(",? and |, ", -1));
+    }
+
+    /** One node or all, as a fault names them. */
+    @ParameterType("the lab|the cluster|" + NAME)
+    public String target(String words) {
+        return words.startsWith("the ") ? "all" : turtle(words).name();
+    }
+
+    /** A time that is not scaled. */
+    @ParameterType(TIME)
+    public Duration duration(String number, String unit) {
+        long amount = Long.parseLong(number);
+        if (unit.startsWith("sec")) {
+            return Duration.ofSeconds(amount);
+        }
+        return unit.startsWith("min") ? Duration.ofMinutes(amount) : Duration.ofMillis(amount);
+    }
+
+    /** A deadline, scaled by {@link TestTimeouts}. */
+    @ParameterType(TIME)
+    public Duration limit(String number, String unit) {
+        return TestTimeouts.of(duration(number, unit));
     }
 
     /** An etcd permission type. */

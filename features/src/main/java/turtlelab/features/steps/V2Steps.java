@@ -10,6 +10,7 @@ import java.time.Duration;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.Performable;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.features.base.Waits;
 import turtlelab.features.questions.TheV2Key;
 import turtlelab.features.tasks.V2Tasks;
 
@@ -81,7 +82,7 @@ public final class V2Steps {
     @Then("within {limit} the v2 watch of {client} returns {string}")
     @And("within {limit} {client} hears {string}")
     public void receives(Duration limit, Actor client, String value) {
-        Expect.that(client, TheV2Key.watchedWithin(limit), is(value));
+        Waits.inTime(limit, () -> Expect.that(client, TheV2Key.watchedWithin(limit), is(value)));
     }
 
     @StepDoc(order = 10, value = "\"done\", or the error's message.")

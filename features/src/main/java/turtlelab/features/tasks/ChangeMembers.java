@@ -1,6 +1,5 @@
 package turtlelab.features.tasks;
 
-import java.util.List;
 import net.serenitybdd.screenplay.Performable;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.machine.UnitStartException;
@@ -47,8 +46,7 @@ public final class ChangeMembers {
                 "{0} deletes the node " + turtle.name(),
                 lab -> {
                     if (lab.turtles().contains(turtle)) {
-                        lab.stop(List.of(turtle));
-                        lab.live().remove(turtle);
+                        lab.delete(turtle);
                     }
                 });
     }

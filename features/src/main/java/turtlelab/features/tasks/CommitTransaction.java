@@ -50,14 +50,20 @@ public final class CommitTransaction {
     private static void commit(Actor actor, List<Row> rows) {
         var api = UseTheApi.as(actor);
         var writes = rows.stream().filter(Row::isWrite).toList();
-        writes.forEach(it -> RunTheLab.as(actor).lab().beforeWriting(it.key()));
+        for (var write : writes) {
+            if (write.operation().equals("put")) {
+                api.beforePut(write.key());
+            } else {
+                RunTheLab.as(actor).lab().beforeWriting(write.key());
+            }
+        }
         var txn = new RemoteTxn();
         rows.forEach(it -> it.addTo(txn));
         boolean succeeded = api.requests().callOnce(it -> it.keys().commit(txn)).succeeded();
         actor.remember(OUTCOME, succeeded ? "succeeded" : "failed");
         for (var write : succeeded ? writes : List.<Row>of()) {
             if (write.operation().equals("put")) {
-                api.remember(write.key(), write.value());
+                api.remember(write.key(), write.value(), 0);
             } else {
                 api.forget(write.key());
             }

@@ -1,8 +1,13 @@
 package turtlelab.features.tasks;
 
 import java.util.List;
+import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.Performable;
+import net.serenitybdd.screenplay.Task;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.features.abilities.RunCommands;
+import turtlelab.features.abilities.RunTheLab;
+import turtlelab.features.base.Waits;
 import turtlelab.features.lab.ScenarioLab;
 import turtlelab.labctl.fault.action.PauseFault;
 import turtlelab.labctl.fault.model.FaultSpec;
@@ -13,8 +18,13 @@ public final class InjectFaults {
     private InjectFaults() {}
 
     public static Performable with(FaultSpec fault) {
-        return LabOperation.task(
-                "{0} injects the fault " + fault.spelling(), lab -> lab.inject(fault));
+        return Task.where(
+                "{0} injects the fault " + fault.spelling(),
+                (Actor actor) -> {
+                    RunCommands.as(actor).markFault();
+                    Waits.run(() -> RunTheLab.as(actor).lab().inject(fault));
+                    RunCommands.as(actor).requireNoBypass();
+                });
     }
 
     public static Performable healAll() {

@@ -3,6 +3,7 @@ package turtlelab.features.tasks;
 import java.time.Duration;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.Performable;
+import net.serenitybdd.screenplay.Question;
 import net.serenitybdd.screenplay.Task;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.RunTheLab;
@@ -12,18 +13,34 @@ import turtlelab.features.lab.ClusterRequests;
 /** Tasks that put a value, and record it once it is acknowledged. */
 public record PutValue(String key, String value) {
 
-    /** Retries on each node in turn, and fails unless the put is acknowledged in time. */
-    public Performable within(Duration limit) {
+    /** Retries on each node in turn, and fails unless the put is acknowledged. */
+    public Performable anywhere() {
         return Task.where(
                 "{0} puts a key",
                 (Actor actor) -> {
-                    RunTheLab.as(actor).lab().beforeWriting(key);
                     var api = UseTheApi.as(actor);
-                    var _ =
-                            ClusterRequests.expect(
-                                    api.requests().retry(limit, it -> it.put(key, value)));
-                    api.remember(key, value);
+                    api.beforePut(key);
+                    var _ = api.requests().call(it -> it.keys().put(key, value, 0));
+                    api.remember(key, value, 0);
                 });
+    }
+
+    /**
+     * Tries once at the node that is first to serve a read; returns whether it was acknowledged.
+     */
+    public Question<Boolean> isAcknowledged() {
+        return Question.about("whether the put is acknowledged")
+                .answeredBy(
+                        actor -> {
+                            var api = UseTheApi.as(actor);
+                            api.beforePut(key);
+                            var _ =
+                                    ClusterRequests.expect(
+                                            api.at(api.requests().healthyNode(Duration.ZERO))
+                                                    .put(key, value));
+                            api.remember(key, value, 0);
+                            return true;
+                        });
     }
 
     /** Tries once at this node, and does not fail. */
@@ -31,12 +48,12 @@ public record PutValue(String key, String value) {
         return Task.where(
                 "{0} tries a put at " + turtle.name(),
                 (Actor actor) -> {
-                    RunTheLab.as(actor).lab().beforeWriting(key);
                     var api = UseTheApi.as(actor);
+                    api.beforePut(key);
                     api.at(turtle)
                             .put(key, value)
                             .toOptional()
-                            .ifPresent(_ -> api.remember(key, value));
+                            .ifPresent(_ -> api.remember(key, value, 0));
                 });
     }
 

@@ -1,6 +1,5 @@
 package turtlelab.features.tasks;
 
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
@@ -9,7 +8,7 @@ import net.serenitybdd.screenplay.Task;
 import turtlelab.common.client.RangeQuery;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.RunTheLab;
-import turtlelab.features.abilities.UseTheApi;
+import turtlelab.features.questions.TheKeyValue;
 import turtlelab.labctl.fault.action.PauseFault;
 
 /**
@@ -25,18 +24,13 @@ public final class ReadFromPausedNode {
                 "{0} reads at %s while it is paused".formatted(turtle.name()),
                 actor -> {
                     var lab = RunTheLab.as(actor).lab();
-                    var api = UseTheApi.as(actor);
-                    Callable<Optional<String>> question =
-                            () ->
-                                    api.at(turtle)
-                                            .get(RangeQuery.of(key))
-                                            .toOptional()
-                                            .flatMap(value -> value);
+                    Callable<String> question =
+                            () -> TheKeyValue.at(turtle, RangeQuery.of(key)).answeredBy(actor);
                     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
                         var answer = threads.submit(question);
                         new PauseFault(lab.live(), turtle).heal();
                         lab.timeline().add("resumed: " + turtle.name());
-                        api.recordReply(answer.get());
+                        var _ = answer.get(); // the actor remembers it
                     } catch (InterruptedException | ExecutionException e) {
                         throw new IllegalStateException(e);
                     }

@@ -5,7 +5,6 @@ import java.util.Map;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.Performable;
 import net.serenitybdd.screenplay.Task;
-import turtlelab.features.abilities.RunTheLab;
 import turtlelab.features.abilities.UseATerminal;
 import turtlelab.features.abilities.UseTheApi;
 
@@ -19,11 +18,13 @@ public final class UseALease {
         return Task.where(
                 "{0} grants a lease of %d s, and attaches keys".formatted(ttl.toSeconds()),
                 (Actor actor) -> {
-                    values.keySet().forEach(RunTheLab.as(actor).lab()::beforeWriting);
-                    var cluster = UseTheApi.as(actor).requests();
+                    var api = UseTheApi.as(actor);
+                    values.keySet().forEach(api::beforePut);
+                    var cluster = api.requests();
                     long lease = cluster.call(it -> it.keys().grant(ttl.toSeconds()));
                     values.forEach(
                             (key, value) -> cluster.update(it -> it.keys().put(key, value, lease)));
+                    values.forEach((key, value) -> api.remember(key, value, lease));
                     UseATerminal.as(actor).rememberLease(Long.toHexString(lease));
                 });
     }

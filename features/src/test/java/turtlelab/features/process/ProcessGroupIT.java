@@ -48,7 +48,7 @@ class ProcessGroupIT {
         try (var command = start("yes | head -c 3000000; echo end")) {
             assertThat(command.await(TIMEOUT)).hasValue(0);
             assertThat(command.output()).hasSize(OutputTail.MAX_BYTES).endsWith("y\nend\n");
-            assertThat(command.isOutputTruncated()).isTrue();
+            assertThat(command.outputFrom(0).isTruncated()).isTrue();
         }
     }
 }

@@ -3,6 +3,7 @@ package turtlelab.features.runner;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cucumber.java.en.And;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +16,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.common.base.StdStreams;
 import turtlelab.labctl.cli.Labctl;
 import turtlelab.labctl.render.Terminal;
@@ -65,6 +68,36 @@ class FeaturePrecheckIT {
         assertThat(folder.resolve("labctl-report")).doesNotExist();
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "* the fault \"isolat leader\" is injected; did you mean 'isolate'",
+                "* I run:; needs a doc string",
+                "* writes fail\\n| a |; takes no doc string",
+                "Scenario: z\\n* writes fail; has no lab",
+                "* Ada deletes \"\uFFFD\"; is not UTF-8",
+                "Scenario Outline: z\\n* <a>\\nExamples:\\n| a |; have no rows"
+            })
+    void aMistakeThatWouldFailTheRunFailsTheDryRun(String lines, String message)
+            throws IOException {
+        assertThat(labctlTest(START + lines.replace("\\n", "\n"), "--dry-run", "--strict"))
+                .isEqualTo(1);
+        assertThat(output.toString(UTF_8)).contains("my test.feature:", message);
+    }
+
+    @Test
+    void naturalSpellingsAreDefined() throws IOException {
+        var steps =
+                """
+                * every member is healthy within 1 minute
+                * within 500 ms every node is healthy
+                * "a" and "b" exist for 2 minutes
+                * the cluster is healed
+                """;
+        assertThat(labctlTest(START + steps, "--dry-run")).as(output::toString).isZero();
+    }
+
     @Test
     void aSyntaxErrorIsReportedWithItsLine() throws IOException {
         assertThat(labctlTest(START + "Wenn x\n")).isEqualTo(1);
@@ -99,13 +132,25 @@ class FeaturePrecheckIT {
 
     @Test
     void noStepOfAnEarlierReleaseHasBecomeAmbiguous() throws IOException {
+        var library =
+                StepCatalog.methods()
+                        .flatMap(
+                                it ->
+                                        Stream.concat(
+                                                StepCatalog.patterns(it).stream()
+                                                        .map(StepCatalog::withoutKeyword),
+                                                Stream.of(it.getAnnotationsByType(And.class))
+                                                        .map(And::value)))
+                        .toList();
         var steps =
                 Files.readAllLines(Path.of("src/test/resources/compatibility/13f3e079/steps.txt"))
                         .stream()
                         .filter(
                                 it ->
-                                        StepCatalog.aliases().contains(it)
-                                                || StepCatalog.text().contains(" " + it + "\n"))
+                                        library.contains(
+                                                it.replaceFirst(
+                                                        "^for \\{int} seconds", "for {duration}")))
+                        .map(it -> it.replace("the fault {string}", "the fault \"halves\""))
                         .map(
                                 it ->
                                         "* "
