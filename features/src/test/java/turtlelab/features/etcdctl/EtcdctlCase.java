@@ -120,7 +120,12 @@ record EtcdctlCase(
                 .replace("response_range", "ResponseRange")
                 .replace("response_delete_range", "ResponseDeleteRange")
                 .replaceAll("'(etcdctl del --prefix \\S+)'", "$1")
-                .replaceAll("(?m)^(Deprecated: Use `etcdutl .*\n\n|In etcd v3.6, .*\n)", "");
+                .replaceAll(
+                        "(?m)^(Deprecated: Use `etcdutl .*\n\n"
+                                + "|In etcd v3.6, .*\n"
+                                + "|hint: no leader: .*\n"
+                                + ")",
+                        "");
     }
 
     /** Removes what varies between runs, and the logs of upstream etcdctl's libraries. */

@@ -120,8 +120,8 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
         if (lesson.needs().contains(LessonRequirement.ETCD_UPGRADE)) {
             return upgrade().stream().map(EtcdBinary::path).findFirst();
         }
-        var named = target.choice().binary().map(ToolVersion::parse).map(locator::find);
-        return named.map(Optional::stream)
+        var named = target.choice().binary().map(ToolVersion::parse);
+        return named.map(it -> locator.find(it).stream())
                 .orElseGet(() -> locator.allOnPath("etcd"))
                 .filter(
                         it ->

@@ -17,6 +17,7 @@ import turtlelab.common.client.Login;
 import turtlelab.common.client.RangeQuery;
 import turtlelab.common.client.RemoteKeySpace;
 import turtlelab.common.client.RemoteTxn;
+import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.kube.KubeControlPlane;
@@ -151,18 +152,18 @@ record LiveLabReader(LiveLab lab, LabStatus status, Path scratch) implements Lab
 
     @Override
     public boolean hasCompacted(long revision) {
-        for (var node : nodes()) {
-            try {
-                var _ = client(node).keys().read(mark(RangeQuery.of(LATENCY_KEY).at(revision)));
-            } catch (GatewayException e) {
-                if (e.isCompacted()) {
-                    return true;
-                }
-            } catch (IOException _) {
-                continue; // another node may know
-            }
+        return nodes().stream().anyMatch(it -> hasCompacted(it, revision));
+    }
+
+    private boolean hasCompacted(NodeSpec node, long revision) {
+        try {
+            var _ = client(node).keys().read(mark(RangeQuery.of(LATENCY_KEY).at(revision)));
+            return false;
+        } catch (GatewayException e) {
+            return e.isCompacted();
+        } catch (IOException _) { // another node may know
+            return false;
         }
-        return false;
     }
 
     @Override
