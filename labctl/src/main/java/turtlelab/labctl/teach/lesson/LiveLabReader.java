@@ -17,7 +17,6 @@ import turtlelab.common.client.Login;
 import turtlelab.common.client.RangeQuery;
 import turtlelab.common.client.RemoteKeySpace;
 import turtlelab.common.client.RemoteTxn;
-import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.kube.KubeControlPlane;
@@ -155,7 +154,7 @@ record LiveLabReader(LiveLab lab, LabStatus status, Path scratch) implements Lab
         return nodes().stream().anyMatch(it -> hasCompacted(it, revision));
     }
 
-    private boolean hasCompacted(NodeSpec node, long revision) {
+    private boolean hasCompacted(String node, long revision) {
         try {
             var _ = client(node).keys().read(mark(RangeQuery.of(LATENCY_KEY).at(revision)));
             return false;
