@@ -34,8 +34,6 @@ record ReportFolder(Path path) {
                         "json",
                         "serenity.project.name",
                         "labctl test: " + TESTED,
-                        "webdriver.driver",
-                        "none",
                         "serenity.logging",
                         "NONE",
                         "serenity.take.screenshots",

@@ -59,6 +59,7 @@ public final class LabSteps {
 
     @StepDoc(order = 5, value = "Repeats that.")
     @Then("within {limit} every turtle is healthy")
+    @Then("within {limit} the lab is healthy")
     public void everyTurtleIsHealthy(Duration limit) {
         Expect.within(limit, theOperator(), TheHealth.unhealthyNodes(), is(empty()));
     }

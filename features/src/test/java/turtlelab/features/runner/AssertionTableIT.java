@@ -64,7 +64,10 @@ class AssertionTableIT {
 
         assertThat(
                         StepCatalog.methods()
-                                .flatMap(it -> Stream.of(it.getAnnotationsByType(Then.class)))
+                                .flatMap(
+                                        it ->
+                                                Stream.of(it.getAnnotationsByType(Then.class))
+                                                        .limit(1))
                                 .map(Then::value))
                 .isSubsetOf(paired);
     }

@@ -29,7 +29,18 @@ final class HashAgreementChecker {
             return;
         }
         collector.countCase();
-        if (first.compacted() != hash.compacted() || first.revision() != hash.revision()) {
+        if (first.revision() != hash.revision()) {
+            collector.violation(
+                    AnomalyKind.DIFFERENT_HASHES,
+                    "%s ends at revision %d, and %s at %d."
+                            .formatted(
+                                    first.member(),
+                                    first.revision(),
+                                    hash.member(),
+                                    hash.revision()),
+                    firstLine,
+                    line);
+        } else if (first.compacted() != hash.compacted()) {
             collector.inconclusive("a compaction ran while the hashes were computed");
         } else if (first.hash() != hash.hash()) {
             collector.violation(

@@ -83,7 +83,8 @@ final class WatchRecorder {
                     new RecordingClient(member, sink, new SplittableRandom(0))
                             .send(OpRequest.get(HistoryRecorder.LAST_KEY));
             if (found.succeeded() && found.revision() < last) {
-                return; // it has diverged, and will never get there
+                var _ = recordHash(found.revision()); // it has diverged, and will never get there
+                return;
             }
         }
         deadline.await(POLL_INTERVAL, () -> revision.get() >= last && recordHash(last));

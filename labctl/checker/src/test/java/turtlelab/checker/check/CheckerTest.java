@@ -190,6 +190,12 @@ class CheckerTest {
     }
 
     @Test
+    void membersMustEndAtOneRevision() {
+        history.lines.set(2, new HistoryLine.Hash("b", 0, 0, 8, 7));
+        assertThat(history.violated()).containsExactly(Guarantee.HASHES);
+    }
+
+    @Test
     void aMissingHashIsInconclusive() {
         history.lines.remove(2);
         assertThat(history.verdict().validity()).isEqualTo(Validity.UNPROVED);
