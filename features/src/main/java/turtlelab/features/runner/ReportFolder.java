@@ -115,8 +115,17 @@ record ReportFolder(Path path) {
         reporter.generateReportsForTestResultsFrom(outcomes().toFile());
         for (var page : entries(path, ".html")) {
             var text = ReportEscaper.unmask(new String(Files.readAllBytes(page), UTF_8));
-            Files.writeString(page, text.replace(TESTED, StringEscapeUtils.escapeHtml4(tested)));
+            Files.writeString(page, ofThisRun(text, StringEscapeUtils.escapeHtml4(tested)));
         }
+    }
+
+    /** Serenity assumes a browser, and takes its version from the name of our jar. */
+    private static String ofThisRun(String page, String tested) {
+        return page.replace(TESTED, tested)
+                .replace("Serenity BDD version test<", "Serenity BDD<")
+                .replaceFirst(
+                        ">Default Driver</td>\\s*<td>firefox<",
+                        Matcher.quoteReplacement(">Tested</td><td>" + tested + "<"));
     }
 
     /** Deletes Serenity's data, whose XML would make a CI server count each scenario twice. */

@@ -2,11 +2,12 @@ package turtlelab.node.soak;
 
 import io.grpc.StatusRuntimeException;
 import java.util.concurrent.TimeUnit;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.soak.cluster.SoakViolationException;
 
 /** A retry loop for calls that fail while members start or a leader is elected. */
 final class SoakRetry {
-    private static final int TIMEOUT_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = TestTimeouts.seconds(60);
 
     private SoakRetry() {}
 

@@ -10,11 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import turtlelab.common.base.TestTimeouts;
 
 /** A comparison of the members' data that describes their differences. */
 public final class MemberDiff {
     private static final int MAX_REPORTED = 12;
-    private static final int TIMEOUT_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = TestTimeouts.seconds(60);
 
     private MemberDiff() {}
 

@@ -8,11 +8,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.app.TestNode;
 
 /** The members of the soak cluster. One thread changes them; any thread may read them. */
 public final class SoakCluster implements AutoCloseable {
-    private static final int TIMEOUT_SECONDS = 90;
+    private static final int TIMEOUT_SECONDS = TestTimeouts.seconds(90);
 
     private final Path directory;
     private final int network;

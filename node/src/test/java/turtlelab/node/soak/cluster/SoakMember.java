@@ -16,6 +16,7 @@ import turtlelab.api.ClusterGrpc;
 import turtlelab.api.KVGrpc;
 import turtlelab.api.LeaseGrpc;
 import turtlelab.api.MaintenanceGrpc;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.ServerProcess;
 import turtlelab.node.app.TestNode;
 
@@ -30,7 +31,7 @@ public final class SoakMember implements AutoCloseable {
 
     private static final int CALL_SECONDS = 2;
     private static final int CHANGE_SECONDS = 10;
-    private static final int MAINTENANCE_SECONDS = 60;
+    private static final int MAINTENANCE_SECONDS = TestTimeouts.seconds(60);
     private static final int MAX_RESPONSE_BYTES = 64 << 20;
     private static final int LAST_LINES = 15;
 
