@@ -68,7 +68,7 @@ class RawLessonTest {
     @Test
     void aMissingOrSurplusHeadingIsRefused() {
         refused("# kill", "# kil", "text.md:1: 'kil' is not a known heading: did you mean 'kill'?");
-        refused("Kill {leader.name}.", "", "text.md:2: a step has no text");
+        refused("Kill {leader.name}.", "", "text.md:2: a text is missing");
         refused("Kill {leader.name}.", "A\n# kill", "text.md:3: '# kill' appears twice");
     }
 
