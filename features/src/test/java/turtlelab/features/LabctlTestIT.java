@@ -127,7 +127,8 @@ class LabctlTestIT {
     @NeedsProgram("python3")
     void theSchedulerStepsDownOnlyWithItsFix(String options) throws Exception {
         var run =
-                "cd %s/%%s; labctl test --strict --no-html --report $OLDPWD/report %s ../election.feature"
+                ("cd %s/%%s; labctl test --strict --no-html --report"
+                                + " $OLDPWD/report %s ../election.feature")
                         .formatted(Path.of("examples/election").toAbsolutePath(), options);
 
         assertThat(lab.script(run.formatted("fixed"))).contains("1 passed");

@@ -26,20 +26,21 @@ class LocaleIT {
             var output =
                     lab.script(
                             WORDS
-                                    + """
-                                    export TURTLED_JIT=c1
-                                    mkdir $tokyo && cp lab.yaml $tokyo && cd $tokyo
-                                    trap 'labctl down; rm -r ../$tokyo' EXIT
-                                    LC_ALL=C labctl up 1 && test -d .lab
-                                    LC_ALL=C labctl ctl put $tokyo east
-                                    LANG=xx_XX.UTF-8 labctl ctl put $osaka west
-                                    LANG=C.UTF-8 LC_CTYPE=UTF-8 labctl ctl get $tokyo --hex
-                                    labctl ctl snapshot save $osaka.db
-                                    labctl etcdutl snapshot restore $osaka.db --data-dir $osaka && test -d $osaka/member
-                                    LC_ALL=POSIX labctl ctl lock l -- sh -c 'echo "child: $LC_ALL${TURTLE_LC_ALL+!}."'
-                                    labctl ctl put k $'\\xff\\xfe' || echo "refused with $?"
-                                    labctl ctl put typed $'\\xef\\xbf\\xbd' && labctl ctl get typed --hex
-                                    """);
+                                    +
+"""
+export TURTLED_JIT=c1
+mkdir $tokyo && cp lab.yaml $tokyo && cd $tokyo
+trap 'labctl down; rm -r ../$tokyo' EXIT
+LC_ALL=C labctl up 1 && test -d .lab
+LC_ALL=C labctl ctl put $tokyo east
+LANG=xx_XX.UTF-8 labctl ctl put $osaka west
+LANG=C.UTF-8 LC_CTYPE=UTF-8 labctl ctl get $tokyo --hex
+labctl ctl snapshot save $osaka.db
+labctl etcdutl snapshot restore $osaka.db --data-dir $osaka && test -d $osaka/member
+LC_ALL=POSIX labctl ctl lock l -- sh -c 'echo "child: $LC_ALL${TURTLE_LC_ALL+!}."'
+labctl ctl put k $'\\xff\\xfe' || echo "refused with $?"
+labctl ctl put typed $'\\xef\\xbf\\xbd' && labctl ctl get typed --hex
+""");
 
             assertThat(output)
                     .contains(

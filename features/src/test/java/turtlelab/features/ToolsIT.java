@@ -161,16 +161,16 @@ class ToolsIT {
 
         assertThat(
                         lab.script(
-                                """
-                                files=mirror/v1.34.3/bin/linux/amd64 && mkdir -p $files
-                                for name in kube-apiserver kube-controller-manager kubectl; do
-                                    cp %s/$name $files
-                                    sha256sum <$files/$name | cut -c 1-64 | tr -d '\\n' >$files/$name.sha256
-                                done
-                                labctl up 1 && labctl kube up --port 16443
-                                eval "$(labctl kube env)"
-                                kubectl create configmap pond
-                                """
+"""
+files=mirror/v1.34.3/bin/linux/amd64 && mkdir -p $files
+for name in kube-apiserver kube-controller-manager kubectl; do
+    cp %s/$name $files
+    sha256sum <$files/$name | cut -c 1-64 | tr -d '\\n' >$files/$name.sha256
+done
+labctl up 1 && labctl kube up --port 16443
+eval "$(labctl kube env)"
+kubectl create configmap pond
+"""
                                         .formatted(RealComponents.kubernetes())))
                 .contains("installed kubernetes-1.34", "configmap/pond created");
     }

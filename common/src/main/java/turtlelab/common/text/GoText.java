@@ -31,7 +31,8 @@ public final class GoText {
 
     private static final Pattern LITERAL_PART =
             Pattern.compile(
-                    "(?s)[^\\\\]++|\\\\(x\\p{XDigit}{2}|u\\p{XDigit}{4}|[0-3][0-7]{2}|\\p{ASCII})?");
+                    "(?s)[^\\\\]++|\\\\(x\\p{XDigit}{2}|"
+                            + "u\\p{XDigit}{4}|[0-3][0-7]{2}|\\p{ASCII})?");
 
     private GoText() {}
 

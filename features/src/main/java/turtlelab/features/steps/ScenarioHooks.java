@@ -66,20 +66,17 @@ public final class ScenarioHooks {
                         case "@only-turtled" -> lab.engine() == Engine.TURTLED;
                         default ->
                                 Stream.of(DriverCapability.values())
-                                        .filter(
-                                                it ->
-                                                        tag.equals(
-                                                                NEEDS
-                                                                        + it.name()
-                                                                                .toLowerCase(
-                                                                                        Locale
-                                                                                                .ROOT)))
+                                        .filter(it -> tag.equals(tagOf(it)))
                                         .allMatch(capabilities::contains);
                     };
             Skip.unless(
                     isMet,
                     "%s, and the lab is %s on %s".formatted(tag, lab.engine(), lab.driver()));
         }
+    }
+
+    private static String tagOf(DriverCapability capability) {
+        return NEEDS + capability.name().toLowerCase(Locale.ROOT);
     }
 
     @Before(order = 2)

@@ -1,107 +1,95 @@
 # Each scenario uses an assertion twice: where it is true, and as its last step where it is false.
 Feature: Every assertion can fail
 
+Rule: One node is enough
+
+  Background:
+    Given a healthy lab of 1 turtle
+
   Scenario: A wrong value
-    * a healthy lab of 1 turtles
     * Ada puts "k" = "v"
     * Ada reads "k" = "v"
     * Ada reads "k" = "w"
 
   Scenario: A key that exists
-    * a healthy lab of 1 turtles
     * Ada reads no "k"
     * Ada puts "k" = "v"
     * Ada reads no "k"
 
   Scenario: A read that comes too late
-    * a healthy lab of 1 turtles
     * Ada puts "k" = "v"
     * within 9 seconds Ada reads "k" = "v"
     * the fault "delay all 300ms --clients" is injected
     * within 500 ms Ada reads "k" = "v"
 
   Scenario: A key that stays
-    * a healthy lab of 1 turtles
     * within 9 seconds Ada reads no "k"
     * Ada puts "k" = "v"
     * within 100 ms Ada reads no "k"
 
   Scenario: A wrong value at a node
-    * a healthy lab of 1 turtles
     * Ada puts "k" = "v"
     * Ada reads "k" = "v" at turtle1
     * Ada reads "k" = "w" at turtle1
 
   Scenario: A value that does not come
-    * a healthy lab of 1 turtles
     * Ada puts "k" = "v"
     * within 9 seconds Ada reads "k" = "v" at turtle1
     * within 100 ms Ada reads "k" = "w" at turtle1
 
   Scenario: A wrong serializable read
-    * a healthy lab of 1 turtles
     * Ada puts "k" = "v"
     * a serializable read by Ada at turtle1 returns "k" = "v"
     * a serializable read by Ada at turtle1 returns "k" = "w"
 
   Scenario: A put that comes too late
-    * a healthy lab of 1 turtles
     * within 9 seconds a put of "k" = "v" by Ada is acknowledged
     * the fault "delay all 300ms --clients" is injected
     * within 500 ms a put of "k" = "v" by Ada is acknowledged
 
   Scenario: A client without a read
-    * a healthy lab of 1 turtles
     * Ada reads no "k"
     * the read of Ada did not return "red"
     * the read of Bob did not return "red"
 
   Scenario: A read that returned it
-    * a healthy lab of 1 turtles
     * Ada puts "k" = "red"
     * Ada reads "k" = "red"
     * the read of Ada did not return "red"
 
   Scenario: A lost put under a lease
-    * a healthy lab of 1 turtles
     * Ada has put "k" = "v" under a lease of 600 seconds
     * within 9 seconds everything that Ada put is readable at every turtle
     * Bob deletes "k"
     * within 100 ms everything that Ada put is readable at every turtle
 
   Scenario: A client without puts
-    * a healthy lab of 1 turtles
     * Ada puts "k" = "v"
     * within 9 seconds everything that Ada put is readable at turtle1
     * within 9 seconds everything that Bob put is readable at turtle1
 
   Scenario: An acknowledged put under a lease
-    * a healthy lab of 1 turtles
     * Ada has put "k" = "v" under a lease of 600 seconds
     * "k" was not acknowledged to Ada
 
   Scenario: A failed transaction
-    * a healthy lab of 1 turtles
     * Ada puts "k" = "v" if it does not exist
     * the transaction of Ada succeeded
     * Ada puts "k" = "v" if it does not exist
     * the transaction of Ada succeeded
 
   Scenario: A successful transaction
-    * a healthy lab of 1 turtles
     * Ada puts "k" = "v" if its value is "u"
     * the transaction of Ada failed
     * Ada puts "k" = "v" if it does not exist
     * the transaction of Ada failed
 
   Scenario: A misspelt client
-    * a healthy lab of 1 turtles
     * billing puts "k" = "v" if its value is "u"
     * "k" was not acknowledged to billing
     * "k" was not acknowledged to biling
 
   Scenario: Events that were not watched
-    * a healthy lab of 1 turtles
     * Ada watches everything under "a/"
     * Bob puts "a/1" = "v"
     * within 9 seconds Ada has received every put under "a/", once and in order
@@ -109,28 +97,24 @@ Feature: Every assertion can fail
     * within 100 ms Ada has received every put under "b/", once and in order
 
   Scenario: Keys that never existed
-    * a healthy lab of 1 turtles
     * Ada has put "a" and "b" under a lease of 600 seconds
     * Ada revokes the lease
     * within 9 seconds "a" and "b" are gone together
     * within 9 seconds "c" and "d" are gone together
 
   Scenario: No read during the time
-    * a healthy lab of 1 turtles
     * Ada has put "a" and "b" under a lease of 600 seconds
     * for 2 seconds "a" and "b" exist
     * turtle1 is paused
     * for 1 second "a" and "b" exist
 
   Scenario: A lock that was released
-    * a healthy lab of 1 turtles
     * Ada requests the lock "l"
     * within 20 seconds Ada holds the lock
     * Ada releases the lock
     * within 9 seconds Ada holds the lock
 
   Scenario: A lock that is granted
-    * a healthy lab of 1 turtles
     * Ada holds the lock "l"
     * Bob waits for the lock "l"
     * for 100 ms Bob does not acquire the lock
@@ -138,67 +122,56 @@ Feature: Every assertion can fail
     * for 20 seconds Bob does not acquire the lock
 
   Scenario: A wrong number of voters
-    * a healthy lab of 1 turtles
     * the cluster has 1 voting members
     * the cluster has 2 voting members
 
   Scenario: Writes that do not succeed
-    * a healthy lab of 1 turtles
     * within 9 seconds writes succeed
     * turtle1 is paused
     * within 100 ms writes succeed
 
   Scenario: Writes that succeed
-    * a healthy lab of 1 turtles
     * turtle1 is paused
     * writes fail
     * the lab is healed
     * writes fail
 
   Scenario: Writes that keep succeeding
-    * a healthy lab of 1 turtles
     * turtle1 is paused
     * within 9 seconds writes fail
     * the lab is healed
     * within 100 ms writes fail
 
   Scenario: A paused node now
-    * a healthy lab of 1 turtles
     * every turtle is healthy
     * turtle1 is paused
     * every turtle is healthy
 
   Scenario: A paused node
-    * a healthy lab of 1 turtles
     * within 9 seconds every turtle is healthy
     * turtle1 is paused
     * within 100 ms every turtle is healthy
 
   Scenario: A paused node by name
-    * a healthy lab of 1 turtles
     * within 9 seconds turtle1 is healthy
     * turtle1 is paused
     * within 100 ms turtle1 is healthy
 
   Scenario: A wrong health report
-    * a healthy lab of 1 turtles
     * within 20 seconds the v2 health check reports "cluster is healthy"
     * within 100 ms the v2 health check reports "cluster is degraded"
 
   Scenario: A misspelt node
-    * a healthy lab of 1 turtles
     * turtle1 is killed
     * within 9 seconds turtle1 has exited
     * within 9 seconds turtel1 has exited
 
   Scenario: Text that is not in the log
-    * a healthy lab of 1 turtles
     * turtle1 is killed
     * its log contains "elected leader"
     * its log contains "no such line"
 
   Scenario: A watch that is not compacted
-    * a healthy lab of 1 turtles
     * Bob puts 3 keys under "a/"
     * the history is compacted
     * Ada watches everything under "a/" from the start of the scenario
@@ -207,7 +180,6 @@ Feature: Every assertion can fail
     * within 100 ms the watch of Bob fails because of compaction
 
   Scenario: An allowed put
-    * a healthy lab of 1 turtles
     * a user "ada" with the password "pw"
     * the user "ada" may write keys under "a/"
     * authentication is enabled
@@ -216,7 +188,6 @@ Feature: Every assertion can fail
     * Ada is denied a put of "a/1"
 
   Scenario: An allowed read
-    * a healthy lab of 1 turtles
     * a user "ada" with the password "pw"
     * the user "ada" may read keys under "a/"
     * authentication is enabled
@@ -225,118 +196,99 @@ Feature: Every assertion can fail
     * Ada is denied a read of "a/1"
 
   Scenario: A wrong v2 event
-    * a healthy lab of 1 turtles
     * Ada watches the v2 key "/k" at turtle1
     * Bob sets the v2 key "/k" = "v" at turtle1
     * within 9 seconds the v2 watch of Ada returns "v"
     * within 9 seconds the v2 watch of Ada returns "w"
 
   Scenario: A wrong v2 response
-    * a healthy lab of 1 turtles
     * Ada sets the v2 key "/k" = "v" at turtle1
     * the v2 response to Ada is "done"
     * the v2 response to Bob is "done"
 
   Scenario: A v2 read that fails
-    * a healthy lab of 1 turtles
     * within 9 seconds Ada finds no v2 key "/k/x" at turtle1
     * Ada sets the v2 key "/k" = "v" at turtle1
     * within 100 ms Ada finds no v2 key "/k" at turtle1
 
   Scenario: A missing v2 directory
-    * a healthy lab of 1 turtles
     * Ada adds "v" to the v2 directory "/d" at turtle1
     * Ada lists "v" in the v2 directory "/d" at turtle1
     * Ada lists "" in the v2 directory "/e" at turtle1
 
   Scenario: A command that fails
-    * a healthy lab of 1 turtles
     * I run "true"
     * the command succeeds
     * I run "false"
     * the command succeeds
 
   Scenario: A command that does not exist
-    * a healthy lab of 1 turtles
     * I run "false"
     * the command fails
     * I run "./no-such-program"
     * the command fails
 
   Scenario: A wrong exit code
-    * a healthy lab of 1 turtles
     * I run "exit 3"
     * the command exits with 3
     * the command exits with 4
 
   Scenario: Missing output
-    * a healthy lab of 1 turtles
     * I run "echo a"
     * its output contains "a"
     * its output contains "b"
 
   Scenario: Unwanted output
-    * a healthy lab of 1 turtles
     * I run "echo a"
     * its output does not contain "b"
     * its output does not contain "a"
 
   Scenario: A command that never succeeds
-    * a healthy lab of 1 turtles
     * within 9 seconds the command "test -e once || ! touch once" succeeds
     * within 500 ms the command "false" succeeds
 
   Scenario: A program that cannot be started
-    * a healthy lab of 1 turtles
     * I start "./no-such-program" as app
 
   Scenario: A claim about a process
-    * a healthy lab of 1 turtles
     * I start "sleep 600" as worker
     * worker has put "workers/1" = "up"
 
   Scenario: A dead process
-    * a healthy lab of 1 turtles
     * I start "sleep 600" as app
     * the process app is running
     * the process app is killed
     * the process app is running
 
   Scenario: A wrong exit code of a process
-    * a healthy lab of 1 turtles
     * I start "exit 3" as app
     * within 9 seconds the process app exits with 3
     * within 9 seconds the process app exits with 4
 
   Scenario: Text that is not printed
-    * a healthy lab of 1 turtles
     * I start "echo a a; sleep 600" as app
     * within 9 seconds the process app prints "a a"
     * within 100 ms the process app prints "b"
 
   Scenario: Text that is printed too rarely
-    * a healthy lab of 1 turtles
     * I start "echo a a; sleep 600" as app
     * within 9 seconds the process app prints "a a"
     * within 9 seconds the process app prints "a" 2 times
     * within 100 ms the process app prints "a" 3 times
 
   Scenario: A line that does not match
-    * a healthy lab of 1 turtles
     * I start "echo a a; sleep 600" as app
     * within 9 seconds the process app prints "a a"
     * within 9 seconds the process app prints a line matching "^a a$"
     * within 100 ms the process app prints a line matching "^a$"
 
   Scenario: Text that was printed
-    * a healthy lab of 1 turtles
     * I start "echo a a; sleep 600" as app
     * within 9 seconds the process app prints "a a"
     * the process app has not printed "b"
     * the process app has not printed "a"
 
   Scenario: A process that is silent because it is dead
-    * a healthy lab of 1 turtles
     * I start "echo a a; sleep 600" as app
     * within 9 seconds the process app prints "a a"
     * for 100 ms the process app does not print "a"
@@ -344,7 +296,6 @@ Feature: Every assertion can fail
     * for 100 ms the process app does not print "a"
 
   Scenario: Two processes in one state
-    * a healthy lab of 1 turtles
     * I start "echo a a; sleep 600" as app
     * within 9 seconds the process app prints "a a"
     * I start "echo a; echo b; sleep 600" as other
@@ -353,7 +304,6 @@ Feature: Every assertion can fail
     * within 100 ms exactly one of the processes app and other last printed "a" rather than "c"
 
   Scenario: Text from before the fault
-    * a healthy lab of 1 turtles
     * I start "echo a a; sleep 600" as app
     * within 9 seconds the process app prints "a a"
     * the process app is restarted
@@ -362,7 +312,6 @@ Feature: Every assertion can fail
     * within 100 ms the process app prints "a" since the last fault
 
   Scenario: A count from before the fault
-    * a healthy lab of 1 turtles
     * I start "echo a a; sleep 600" as app
     * within 9 seconds the process app prints "a a"
     * the process app is restarted
@@ -371,7 +320,6 @@ Feature: Every assertion can fail
     * within 100 ms the process app prints "a" 2 times since the last fault
 
   Scenario: A match from before the fault
-    * a healthy lab of 1 turtles
     * I start "echo a a; sleep 600" as app
     * within 9 seconds the process app prints "a a"
     * the process app is restarted
@@ -380,7 +328,6 @@ Feature: Every assertion can fail
     * within 100 ms the process app prints a line matching "a+" since the last fault
 
   Scenario: Text since the fault
-    * a healthy lab of 1 turtles
     * I start "echo a a; sleep 600" as app
     * within 9 seconds the process app prints "a a"
     * the process app is paused
@@ -390,21 +337,26 @@ Feature: Every assertion can fail
     * the process app has not printed "a" since the last fault
 
   Scenario: A process that bypasses its endpoints
-    * a healthy lab of 1 turtles
     * I start 'ETCDCTL_ENDPOINTS=$(etcdctl member list | cut -d" " -f5 | tr -d ,) etcdctl watch --rev 1 k' as app
     * Ada puts "k" = "seen"
     * within 30 seconds the process app prints "seen"
     * the process app is cut off from the cluster
 
+  Scenario: A history that was not recorded
+    * the history is linearizable
+
+Rule: Elections need three
+
+  Background:
+    Given a healthy lab of 3 turtles
+
   Scenario: A node that has recovered
-    * a healthy lab of 3 turtles
     * the fault "isolate turtle1" is injected
     * within 20 seconds turtle1 is unhealthy
     * the lab is healed
     * within 100 ms turtle1 is unhealthy
 
   Scenario: A leader that stays
-    * a healthy lab of 3 turtles
     * the fault "isolate leader" is injected
     * within 20 seconds the old leader has stepped down
     * the lab is healed
@@ -412,13 +364,8 @@ Feature: Every assertion can fail
     * within 100 ms the old leader has stepped down
 
   Scenario: No new leader
-    * a healthy lab of 3 turtles
     * the leader is paused
     * within 20 seconds the others agree on a new leader
     * the lab is healed
     * the fault "delay all 1ms" is injected
     * within 100 ms the others agree on a new leader
-
-  Scenario: A history that was not recorded
-    * a healthy lab of 1 turtles
-    * the history is linearizable

@@ -126,7 +126,8 @@ public record CheckTarget(
                         .filter(it -> it > urls.size())
                         .map(
                                 it ->
-                                        "Warning: --endpoints names %d of %d members, so the others are not checked."
+                                        ("Warning: --endpoints names %d of %d members,"
+                                                        + " so the others are not checked.")
                                                 .formatted(urls.size(), it));
     }
 

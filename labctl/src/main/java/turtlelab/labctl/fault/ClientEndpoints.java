@@ -75,7 +75,8 @@ public record ClientEndpoints(LiveLab lab) {
     public String open(String client) throws InterruptedException {
         if (!isValidName(client)) {
             throw LabException.invalid(
-                    "'%s' cannot name a client: use lower-case letters, digits and dashes, and no name of a node, role or option"
+                    ("'%s' cannot name a client: use lower-case letters, digits"
+                                    + " and dashes, and no name of a node, role or option")
                             .formatted(client));
         }
         var own = new LinkedHashMap<NodeSpec, InetSocketAddress>();

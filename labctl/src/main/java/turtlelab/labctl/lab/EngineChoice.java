@@ -35,7 +35,8 @@ public record EngineChoice(Engine engine, Optional<String> binary) {
                 .orElseThrow(
                         () ->
                                 LabException.invalid(
-                                        "expected one of [turtled, etcd] or etcd@VERSION, but was '%s'"
+                                        ("expected one of [turtled, etcd]"
+                                                        + " or etcd@VERSION, but was '%s'")
                                                 .formatted(text)));
     }
 

@@ -59,7 +59,8 @@ public record ToolVersion(Tool tool, String version) {
                         .orElseThrow(
                                 () ->
                                         LabException.invalid(
-                                                "labctl knows no release of %1$s: name a patch version, such as %1$s.0"
+                                                ("labctl knows no release of %1$s: name a patch"
+                                                                + " version, such as %1$s.0")
                                                         .formatted(this))));
     }
 

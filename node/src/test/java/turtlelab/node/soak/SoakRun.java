@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.soak.client.SoakClients;
 import turtlelab.node.soak.cluster.MemberDiff;
 import turtlelab.node.soak.cluster.SoakCluster;
@@ -15,7 +16,7 @@ import turtlelab.node.soak.cluster.SoakViolationException;
 /** The soak test: runs rounds until the time is up or a guarantee is violated. */
 public final class SoakRun {
     private static final int FULL_RUN_MINUTES = 2;
-    private static final int MAX_EXTRA_MINUTES = 8;
+    private static final int MAX_EXTRA_SECONDS = TestTimeouts.seconds(480);
 
     private final Path directory;
     private final long seed;
@@ -73,7 +74,7 @@ public final class SoakRun {
                 round();
             }
             if (minutes >= FULL_RUN_MINUTES) {
-                runMissingActions(until + TimeUnit.MINUTES.toNanos(MAX_EXTRA_MINUTES));
+                runMissingActions(until + TimeUnit.SECONDS.toNanos(MAX_EXTRA_SECONDS));
             }
             return true;
         } catch (SoakViolationException e) {

@@ -130,7 +130,8 @@ public final class JoinCommand implements Callable<Integer> {
             promote(joined, request, OptionValues.duration("--wait", wait.get()));
         } else if (result instanceof JoinResult.Join joined && joined.learner() && !dryRun) {
             run.printErr(
-                    "%s joins as a learner: once it runs, `etcdctl member promote %x` makes it a voter. With --no-learner it votes at once."
+                    ("%s joins as a learner: once it runs, `etcdctl member promote"
+                                    + " %x` makes it a voter. With --no-learner it votes at once.")
                             .formatted(name, joined.id()));
         }
         return ExitCodes.OK;

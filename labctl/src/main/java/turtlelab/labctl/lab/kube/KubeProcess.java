@@ -30,7 +30,8 @@ record KubeProcess(String name, Path home) {
                 .orElseThrow(
                         () ->
                                 LabException.invalid(
-                                        "no %s on the PATH: run `labctl tools install kubernetes` (for Linux only)"
+                                        ("no %s on the PATH: run `labctl tools"
+                                                        + " install kubernetes` (for Linux only)")
                                                 .formatted(name)));
     }
 

@@ -111,7 +111,8 @@ record SnapshotSource(Path file, List<String> warnings, Optional<Path> temporary
                 .orElseThrow(
                         () ->
                                 new IOException(
-                                        "a turtled runs on %s: stop it, or use `etcdctl snapshot save`"
+                                        ("a turtled runs on %s: stop it,"
+                                                        + " or use `etcdctl snapshot save`")
                                                 .formatted(member)));
     }
 
