@@ -105,7 +105,7 @@ class TurtleClusterIT {
                                 (_, method, _) -> answers.get(method.getName())));
 
         var folder = reports.resolve("TurtleClusterIT.aFailedTestKeepsLogsAndItsTimeline-00000d1b");
-        assertThat(folder.resolve("turtle3.log")).content().contains("elected leader");
+        assertThat(folder.resolve("turtle3.log")).content().contains("listening for");
         assertThat(folder.resolve("fault-timeline.txt")).content().contains("delay turtle2 1ms");
     }
 

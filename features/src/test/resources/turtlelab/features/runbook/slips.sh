@@ -6,7 +6,7 @@ use_lab
 [ -z "$(etcdctl get / --prefix --keys-only 2>&1)" ]
 prints uno "$CLIENTS/etcdctl" set one uno
 etcdctl get two 2>&1 | grep 'export ETCDCTL_API=2'
-fails 'does not serve gRPC' env ETCDCTL_ENDPOINTS="$NET.2:2380" "$CLIENTS/etcdctl" member list
+fails 'is the peer port' env ETCDCTL_ENDPOINTS="$NET.2:2380" "$CLIENTS/etcdctl" member list
 
 echo 'at 1s: partiton turtle1' >bad.yaml
 fails "did you mean 'partition'" labctl fault script bad.yaml --show

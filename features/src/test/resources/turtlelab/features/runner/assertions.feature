@@ -168,7 +168,7 @@ Rule: One node is enough
 
   Scenario: Text that is not in the log
     * turtle1 is killed
-    * its log contains "elected leader"
+    * its log contains "listening for peers"
     * its log contains "no such line"
 
   Scenario: A watch that is not compacted
