@@ -121,10 +121,8 @@ record EtcdctlCase(
                 .replace("response_delete_range", "ResponseDeleteRange")
                 .replaceAll("'(etcdctl del --prefix \\S+)'", "$1")
                 .replaceAll(
-                        "(?m)^(Deprecated: Use `etcdutl .*\n\n"
-                                + "|In etcd v3.6, .*\n"
-                                + "|hint: no leader: .*\n"
-                                + ")",
+                        "(?m)^(Deprecated: Use `etcdutl .*\\n"
+                                + "|In etcd v3.6, .*|hint: no leader: .*)\\n",
                         "");
     }
 
