@@ -26,7 +26,7 @@ incident:
   signs:
     - command: labctl ctl member list
       matches: member list
-      shows: four members, one of them unstarted
+      shows: four members, one of them unstarted (etcd 3.5's etcdctl times out without a quorum)
     - command: labctl status
       matches: status
       shows: two of four turtles run

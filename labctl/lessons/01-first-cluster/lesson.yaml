@@ -54,7 +54,7 @@ steps:
     alternative:
       - labctl up
       - etcdctl endpoint status -w table
-      - answer: "{leader.name}"
+      - answer: "{leader.id}"
     wrong:
       - labctl start
       - answer: "{follower.name}"
@@ -68,18 +68,18 @@ steps:
         responds. This is called ReadIndex. So the cluster behaves as if there were one copy of the
         data.
     check:
-      - once: { request: put, result: ok, key: greeting, at: turtle1 }
-        else: turtle1 has not served a write of greeting. Name it with `--endpoints {turtle1}`.
-      - later: { request: get, result: ok, key: greeting, at: not turtle1 }
-        else: greeting is written. Now read it at another turtle, such as {turtle3}.
+      - once: { request: put, result: ok, key: greeting }
+        else: No turtle has served a write of greeting. Name one, as with `--endpoints {turtle1}`.
+      - later: { request: get, result: ok, key: greeting, at: not writer }
+        else: greeting is written. Now read it at another turtle.
     hints:
       - "`--endpoints` selects the turtle. Without it, `labctl ctl` uses any of them."
     solve:
       - labctl ctl --endpoints {turtle1} put greeting hello
       - labctl ctl --endpoints {turtle3} get greeting
     alternative:
-      - etcdctl --endpoints {turtle1} put greeting hi
-      - etcdctl --endpoints {turtle2} get "" --prefix
+      - etcdctl --endpoints {turtle2} put greeting hi
+      - etcdctl --endpoints {turtle3} get "" --prefix
     wrong:
       - etcdctl --endpoints {turtle1} put greeting hello
       - etcdctl --endpoints {turtle1} get greeting
@@ -92,8 +92,10 @@ steps:
         A majority had the write on disk before you read OK. A restarted turtle recovers its data from
         its write-ahead log (WAL). The initial member list is used only at the first start.
     check:
+      - once: { running: 0 }
+        else: Stop all three, so that none runs. One after the other does not count.
       - now: { restarted: 3 }
-        else: Stop all three, and start them again.
+        else: Start all three again.
       - once: { request: get, result: ok, key: greeting, restarted: 3 }
         else: Read greeting, now that all three have restarted.
     hints:
@@ -104,11 +106,14 @@ steps:
       - labctl start
       - labctl ctl get greeting
     alternative:
-      - labctl restart
+      - labctl kill turtle1 turtle2 turtle3
+      - labctl start
       - etcdctl get greeting
     wrong:
-      - labctl restart {follower.name}
+      - labctl restart turtle1
+      - labctl restart turtle2
+      - labctl restart turtle3
       - etcdctl get greeting
 why: >-
-  Raft replicates one log to all members, and commits an entry once a majority has stored it. Outside
-  lessons, `labctl up` creates and starts such a cluster.
+  Raft replicates one log to all members, and the leader commits its entry once a majority has stored it.
+  Outside lessons, `labctl up` creates and starts such a cluster.

@@ -101,3 +101,4 @@ why: >-
   A quorum is more than half of the members, whether they run or not. Three members tolerate one
   failure, five tolerate two. Four tolerate only one, so clusters have odd sizes.
   `labctl quorum --members 4` calculates this failure tolerance.
+  This track ends with a task without commands: `labctl lesson start basics-final`.

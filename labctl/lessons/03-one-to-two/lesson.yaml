@@ -15,8 +15,8 @@ steps:
   - name: announce
     predict:
       ask: turtle2 has been added, but has not started yet. What does turtle1 do meanwhile?
-      answers: [it serves as before, it serves reads only, it serves no requests]
-      right: it serves no requests
+      answers: [it serves as before, it serves all reads, it serves only serializable reads]
+      right: it serves only serializable reads
       because: >-
         A voting member counts toward the quorum from the moment it is added. The quorum of two is two,
         and only one runs. You cannot even undo the addition, because a membership change also needs a

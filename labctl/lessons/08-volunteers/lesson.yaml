@@ -94,3 +94,4 @@ why: >-
   Hosts volunteer and the leader nominates, both through the Raft log. Choose the size with care: at a
   size of 1 the only member has all the data, and when it dies no leader is left to nominate a
   successor.
+  This track ends with a task without commands: `labctl lesson start formation-final`.

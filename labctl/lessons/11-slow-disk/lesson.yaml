@@ -40,7 +40,7 @@ steps:
       answers: [no longer, a little longer, the whole half second longer]
       right: the whole half second longer
       because: >-
-        Now every majority has a slow disk in it. A cluster has the write latency of its median member.
+        Now every majority has a slow disk in it. A write waits for the leader and the fastest majority.
         The first two slow disks only used up the margin.
     check:
       - now: { slow-disks: 3, write-ms: at least 450 }
@@ -86,6 +86,7 @@ steps:
       answers: ["yes", "no"]
       right: "no"
       because: >-
+        But every write takes that long: the leader applies an entry, and responds, only after its own fsync.
         Half a second is less than the election timeout, 1 s, so no follower times out. A longer fsync
         does cost the leadership, and is a common cause of elections in production: etcd sends no
         heartbeats while it waits for the disk, and turtled steps down. Below that, use `move-leader`.
@@ -110,5 +111,5 @@ steps:
       - labctl fault add disk-slow turtle1 100ms
       - etcdctl --endpoints {turtle1} put greeting patiently
 why: >-
-  A majority hides slow members as it hides dead ones, until there is one too many. So monitor the fsync
-  latency of each member, not only the latency that clients see.
+  A majority hides slow followers as it hides dead ones, until there is one too many. It does not hide a
+  slow leader. So monitor the fsync latency of each member, not only the latency that clients see.

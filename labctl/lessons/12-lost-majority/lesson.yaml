@@ -65,7 +65,7 @@ steps:
       - now: { voters: 3, healthy: 3, clusters: 1 }
         else: There are not three healthy voters yet. Replace turtle1, then turtle2.
       - now: { key: before, value: safe }
-        else: The key before is gone. `labctl lesson reset` begins again.
+        else: The key before is gone. `labctl lesson retry` begins again.
     hints:
       - "`labctl replace turtle1`, then `labctl replace turtle2`"
     solve:

@@ -47,3 +47,4 @@ why: >-
   Look first, count the quorum, change one thing, and look again. You have now worked with Raft quorums,
   membership, elections, linearizable reads and locks on a real cluster. `labctl incident list` has more
   incidents, and `labctl up` gives you a lab of your own.
+  This track ends with a task without commands: `labctl lesson start failures-final`.

@@ -24,7 +24,7 @@ steps:
         so by default since 3.5. etcd 3.4, by default, and the Raft paper increase the term at once.
     check:
       - never: { time: running }
-        else: Time was resumed, by a command or after ten minutes without a step.
+        else: Time was resumed.
       - never: { leader: any }
         else: A node has already won, so there is no split vote.
       - once: { node: turtle2, role: pre-candidate }
@@ -51,7 +51,7 @@ steps:
         A pre-vote is not binding, so a node may grant it to several others, even while it asks for itself.
     check:
       - never: { time: running }
-        else: Time was resumed, by a command or after ten minutes without a step.
+        else: Time was resumed.
       - never: { leader: any }
         else: A node has already won, so there is no split vote.
       - now: { node: turtle2, role: candidate }
@@ -82,7 +82,7 @@ steps:
       choices: [turtle1, turtle2, turtle3]
     check:
       - never: { time: running }
-        else: Time was resumed, by a command or after ten minutes without a step.
+        else: Time was resumed.
       - never: { leader: any }
         else: A node has already won, so there is no split vote.
       - now: { held: not vote }
@@ -111,7 +111,7 @@ steps:
       choices: [turtle1, turtle2, turtle3]
     check:
       - never: { time: running }
-        else: Time was resumed, by a command or after ten minutes without a step.
+        else: Time was resumed.
       - now: { leader: any }
         else: No node has a majority of votes. Let one of them time out, and deliver its messages.
       - once: { answered: "{leader.name}" }

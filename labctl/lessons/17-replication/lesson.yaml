@@ -21,7 +21,7 @@ steps:
       because: One copy can be lost with its node. The client waits until a majority has the entry on disk.
     check:
       - never: { time: running }
-        else: Time was resumed, by a command or after ten minutes without a step.
+        else: Time was resumed.
       - now: { node: turtle1, entry: color, replicas: 1 }
         else: The leader has no entry for color yet.
     hints:
@@ -41,7 +41,7 @@ steps:
       ask: What is the prevLogIndex of the append that carries color?
     check:
       - never: { time: running }
-        else: Time was resumed, by a command or after ten minutes without a step.
+        else: Time was resumed.
       - never: { entry: color, committed: at least 1 }
         else: The entry was committed before you answered.
       - once: { answered: "{turtle1.commit-index}" }
@@ -66,7 +66,7 @@ steps:
         response.
     check:
       - never: { time: running }
-        else: Time was resumed, by a command or after ten minutes without a step.
+        else: Time was resumed.
       - now: { entry: color, replicas: at least 2 }
         else: No follower has the entry.
     hints:
@@ -86,7 +86,7 @@ steps:
       because: The leader and one follower are a majority. The leader commits, applies the entry and responds.
     check:
       - never: { time: running }
-        else: Time was resumed, by a command or after ten minutes without a step.
+        else: Time was resumed.
       - now: { node: turtle1, entry: color, committed: 1 }
         else: The leader has not received an acknowledgement.
     hints:

@@ -26,7 +26,7 @@ steps:
       choices: [turtle2, turtle3]
     check:
       - never: { time: running }
-        else: Time was resumed, by a command or after ten minutes without a step.
+        else: Time was resumed.
       - once: { answered: turtle3 }
         else: Look for `order` in both logs.
     hints:
@@ -49,7 +49,7 @@ steps:
         last term and a lower last index. The commit index plays no part. This is the election restriction.
     check:
       - never: { time: running }
-        else: Time was resumed, by a command or after ten minutes without a step.
+        else: Time was resumed.
       - never: { leader: any }
         else: A leader was elected before turtle3 had asked.
       - once: { node: turtle2, held: pre-vote-refused }
@@ -73,7 +73,7 @@ steps:
       because: The restriction is about whom a node votes for. turtle2 is at least as up to date as turtle3.
     check:
       - never: { time: running }
-        else: Time was resumed, by a command or after ten minutes without a step.
+        else: Time was resumed.
       - now: { leader: turtle2 }
         else: turtle2 has not been elected.
     hints:

@@ -33,7 +33,7 @@ steps:
       choices: [turtle1, turtle2, turtle3]
     check:
       - never: { time: running }
-        else: Time was resumed, by a command or after ten minutes without a step.
+        else: Time was resumed.
       - once: { answered: "{leader.name}" }
         else: Compare their terms with the term of the follower.
     hints:
@@ -56,7 +56,7 @@ steps:
         also have stepped down for lack of responses (CheckQuorum).
     check:
       - never: { time: running }
-        else: Time was resumed, by a command or after ten minutes without a step.
+        else: Time was resumed.
       - now: { node: turtle1, role: follower }
         else: turtle1 has not seen a higher term yet.
     hints:
@@ -81,7 +81,7 @@ steps:
       ask: What is the leader's nextIndex for turtle1 after the response?
     check:
       - never: { time: running }
-        else: Time was resumed, by a command or after ten minutes without a step.
+        else: Time was resumed.
       - never: { entry: draft, replicas: none }
         else: The log was repaired before you answered.
       - now: { node: turtle1, is: healthy }

@@ -37,7 +37,7 @@ steps:
       choices: [turtle1, turtle2, turtle3]
     check:
       - never: { time: running }
-        else: Time was resumed, by a command or after ten minutes without a step.
+        else: Time was resumed.
       - once: { answered: turtle3 }
         else: Compare the terms of the entries, not those of the nodes.
     hints:
@@ -58,7 +58,7 @@ steps:
       because: A leader counts replicas only for entries of its own term. The next step shows why.
     check:
       - never: { time: running }
-        else: Time was resumed, by a command or after ten minutes without a step.
+        else: Time was resumed.
       - never: { entry: report, committed: at least 1 }
         else: An entry of the leader's own term has reached turtle2 and committed report.
       - now: { entry: report, replicas: 2 }
@@ -85,7 +85,7 @@ steps:
         replaces report. Had turtle1 acknowledged the write, an acknowledged write would now be lost.
     check:
       - never: { time: running }
-        else: Time was resumed, by a command or after ten minutes without a step.
+        else: Time was resumed.
       - never: { entry: report, committed: at least 1 }
         else: An entry of the leader's own term has reached turtle2 and committed report.
       - now: { leader: turtle3 }
@@ -93,7 +93,7 @@ steps:
       - now: { node: turtle2, entry: report, replicas: none }
         else: turtle2 still has report.
     hints:
-      - "If turtle2 got a later entry, turtle3 cannot win: `labctl lesson reset` starts over."
+      - "If turtle2 got a later entry, turtle3 cannot win: `labctl lesson retry` starts over."
     solve:
       - labctl kill turtle1
       - labctl time timeout turtle3
@@ -143,7 +143,7 @@ steps:
       because: The empty entry is committed by counting replicas, and that commits every entry before it.
     check:
       - never: { time: running }
-        else: Time was resumed, by a command or after ten minutes without a step.
+        else: Time was resumed.
       - now: { node: turtle1, entry: report, committed: 1 }
         else: turtle1 does not know of a majority for an entry of its own term.
     hints:
@@ -163,7 +163,7 @@ steps:
       because: Its own last term is higher now. Only a node that has report can be elected.
     check:
       - never: { time: running }
-        else: Time was resumed, by a command or after ten minutes without a step.
+        else: Time was resumed.
       - once: { node: turtle2, held: pre-vote-refused }
         else: No response of turtle2 was seen. Let turtle3 time out, and deliver only its pre-vote.
     hints:

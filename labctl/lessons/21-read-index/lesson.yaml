@@ -22,9 +22,9 @@ steps:
       because: A round of heartbeats to a majority is enough, so a read writes nothing to disk.
     check:
       - never: { time: running }
-        else: Time was resumed, by a command or after ten minutes without a step.
+        else: Time was resumed.
       - once: { request: get, key: color, at: turtle1, serializable: false, result: ok }
-        else: turtle1 has not completed a linearizable read of color.
+        else: turtle1 has not completed a linearizable read of color. etcdctl needs `--command-timeout 10m`.
     hints:
       - Only a heartbeat that was sent after the read began confirms it.
     solve:
@@ -48,7 +48,7 @@ steps:
         store.
     check:
       - never: { time: running }
-        else: Time was resumed, by a command or after ten minutes without a step.
+        else: Time was resumed.
       - once: { request: get, key: color, at: turtle2, serializable: false, result: ok }
         else: turtle2 has not completed a linearizable read of color.
     hints:
@@ -68,7 +68,7 @@ steps:
   - name: depose
     check:
       - never: { time: running }
-        else: Time was resumed, by a command or after ten minutes without a step.
+        else: Time was resumed.
       - never: { node: turtle1, role: follower }
         else: turtle1 has learned of the new term too early.
       - now: { leader: not turtle1 }
@@ -102,7 +102,7 @@ steps:
       choices: [green, blue]
     check:
       - never: { time: running }
-        else: Time was resumed, by a command or after ten minutes without a step.
+        else: Time was resumed.
       - never: { node: turtle1, role: follower }
         else: turtle1 has learned of the new term too early.
       - once: { request: get, key: color, at: turtle1, serializable: true, result: ok }
@@ -149,3 +149,4 @@ steps:
 why: >-
   A leader cannot know by itself that it still leads. ReadIndex costs a round trip to a majority, and does not
   depend on clocks. A serializable read saves that round trip and works without a quorum, but may be stale.
+  This track ends with a task without commands: `labctl lesson start raft-final`.

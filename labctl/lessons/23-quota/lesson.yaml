@@ -50,8 +50,8 @@ steps:
       right: only turtle1
       because: Compaction goes through the Raft log. Defragmentation is local to the member that receives it.
     check:
-      - now: { metric: etcd_disk_backend_defrag_duration_seconds_count, amount: at least 1 }
-        else: Not every member has been defragmented since it started.
+      - now: { defragmented: 3 }
+        else: Not every member has been defragmented.
       - now: { metric: etcd_mvcc_db_total_size_in_bytes, amount: at most 3500000 }
         else: A database is still near the quota. Compact up to revision {store-revision}, then defragment again.
     hints: ["`defrag --cluster` takes all members, one after the other."]
@@ -61,6 +61,7 @@ steps:
       - etcdctl --endpoints {turtle2} defrag
       - etcdctl --endpoints {turtle3} defrag
       - etcdctl --endpoints {turtle1} defrag
+      - labctl restart turtle1       # resets its counter, as an offline defragmentation does
     wrong:
       - etcdctl --endpoints {turtle1} defrag
   - name: disarm

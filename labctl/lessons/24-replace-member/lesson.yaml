@@ -31,19 +31,28 @@ steps:
     check:
       - now: { node: turtle3, is: member }
         else: No member has the peer URL {turtle3.peer}. If you added another, remove it first.
+      - once: { node: turtle3, is: learner }
+        else: turtle3 was added as a voter, which raised the quorum before it ran. Remove it, and add a learner.
       - now: { node: turtle3, is: healthy }
-        else: turtle3 is added. Start it.
-    hints: ["If the cluster answers `unhealthy cluster`, wait five seconds and try again."]
+        else: >-
+          turtle3 is added. Start it. If it was started before, its disk holds an old member ID: empty it with
+          `labctl fault add wipe turtle3` first.
+    hints:
+      - If the cluster answers `unhealthy cluster`, wait five seconds and try again.
+      - A new member needs an empty data directory. `labctl fault add wipe turtle3` empties it.
     solve:
       - etcdctl --endpoints {turtle1} member add turtle3 --learner --peer-urls {turtle3.peer}
       - labctl start turtle3
-    alternative:
+    alternative:                     # after a start that left an old member ID on the disk
       - etcdctl --endpoints {turtle2} member add turtle3 --peer-urls={turtle3.peer} --learner=true
+      - labctl fault add wipe turtle3 --force
       - labctl start
     wrong:
-      - etcdctl --endpoints {turtle1} member add turtle3 --learner --peer-urls {turtle3.peer}
+      - etcdctl --endpoints {turtle1} member add turtle3 --peer-urls {turtle3.peer}
+      - labctl start turtle3
     undo:
       - etcdctl --endpoints {turtle1} member remove {turtle3.id}
+      - until: { node: turtle3, is: stopped }
   - name: promote
     predict:
       ask: Three members run, one of them a learner. How many voters may fail?

@@ -18,7 +18,7 @@ steps:
       - now: { denied: anonymous read billing/card }
         else: Clients without a login should be refused.
       - now: { allowed: "root:secret write billing/card" }
-        else: The user root should have the password secret. `user passwd` changes it; if you are locked out, `labctl lesson reset`.
+        else: The user root should have the password secret. `user passwd` changes it; if you are locked out, `labctl lesson retry`.
     hints: ["`auth enable` needs a user root with the role root."]
     solve:
       - etcdctl --endpoints {turtle1} user add root:secret

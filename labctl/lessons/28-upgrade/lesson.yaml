@@ -58,4 +58,5 @@ steps:
       - labctl restart turtle3 --binary {newer-etcd}
 why: >-
   Upgrade one member at a time, and one minor version at a time. Once the cluster version has risen, the
-  old binary refuses the data. The way back is then your snapshot or, from etcd 3.6 on, `etcdctl downgrade`.
+  old binary refuses the data. The way back is then your snapshot, or a rolling downgrade as etcd's manual
+  describes it: from 3.5 to 3.4.32 or later, and from 3.6 on with `etcdctl downgrade`.

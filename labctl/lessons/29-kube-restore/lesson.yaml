@@ -73,3 +73,4 @@ why: >-
   Controllers and kubelets keep caches just as kube-apiserver does. Restore with a revision bump that is
   larger than the number of writes since the snapshot. In production, also stop the API servers during
   the restore, and restart the other components afterwards.
+  This track ends with a task without commands: `labctl lesson start operations-final`.

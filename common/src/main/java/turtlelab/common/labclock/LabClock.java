@@ -42,12 +42,16 @@ public final class LabClock {
     private static final int BEFORE = 24;
     private static final int READING = 48;
     private static final int PAGE = 56;
+
+    /** A bit beside the speed, which older nodes ignore. */
+    private static final long UNLIMITED_PAUSE = 1 << 8;
+
     private static final int SIZE = Long.BYTES + 2 * PAGE;
 
     private final ByteBuffer file;
     private final Clock host;
     private volatile Snapshot snapshot =
-            new Snapshot(0, new ClockMapping(ClockSpeed.FULL, 0, 0, 0));
+            new Snapshot(0, new ClockMapping(ClockSpeed.FULL, 0, 0, 0, true));
 
     private record Snapshot(long version, ClockMapping mapping) {}
 
@@ -105,20 +109,34 @@ public final class LabClock {
 
     /** Runs the clock at full speed for the given duration, and then at the given speed. */
     public synchronized void set(ClockSpeed speed, Duration fastForward) {
+        set(speed, fastForward, snapshot().mapping().isPauseLimited());
+    }
+
+    /** Lets every later pause last until the speed is changed. */
+    public synchronized void removePauseLimit() {
+        set(speed(), Duration.ZERO, false);
+    }
+
+    private void set(ClockSpeed speed, Duration fastForward, boolean isPauseLimited) {
         var old = snapshot();
         var before = old.mapping();
         long version = old.version() + 1;
         int page = page(version);
-        write(page, speed, fastForward.toNanos(), unstarted(version));
-        write(page + BEFORE, before.speed(), before.fastForward(), before.since());
+        write(
+                page,
+                new ClockMapping(
+                        speed, fastForward.toNanos(), unstarted(version), 0, isPauseLimited));
+        write(page + BEFORE, before);
         file.putLong(page + READING, before.reading());
         WORD.setVolatile(file, VERSION, version);
         snapshot = read(version);
     }
 
-    private void write(int at, ClockSpeed speed, long fastForward, long since) {
-        file.putLong(at, SPEEDS.indexOf(speed)).putLong(at + FAST_FORWARD, fastForward);
-        WORD.setVolatile(file, at + SINCE, since);
+    private void write(int at, ClockMapping mapping) {
+        long speed =
+                SPEEDS.indexOf(mapping.speed()) | (mapping.isPauseLimited() ? 0 : UNLIMITED_PAUSE);
+        file.putLong(at, speed).putLong(at + FAST_FORWARD, mapping.fastForward());
+        WORD.setVolatile(file, at + SINCE, mapping.since());
     }
 
     private Snapshot snapshot() {
@@ -148,7 +166,11 @@ public final class LabClock {
     private static ClockMapping mapping(ByteBuffer file, int at, long reading) {
         var speed = SPEEDS.get(Math.floorMod(file.getLong(at), SPEEDS.size()));
         return new ClockMapping(
-                speed, file.getLong(at + FAST_FORWARD), file.getLong(at + SINCE), reading);
+                speed,
+                file.getLong(at + FAST_FORWARD),
+                file.getLong(at + SINCE),
+                reading,
+                (file.getLong(at) & UNLIMITED_PAUSE) == 0);
     }
 
     private static int page(long version) {

@@ -14,6 +14,7 @@ import java.util.Map;
  * @param peers empty unless the node leads
  * @param syncing whether a term, vote or entry is not on disk yet
  * @param arrivals the number of peer messages that it has received
+ * @param confirmingRead whether a read waits for a quorum to confirm the leader
  */
 public record RaftStatusReport(
         RoleState standing,
@@ -24,7 +25,8 @@ public record RaftStatusReport(
         long failures,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<PeerIndexes> peers,
         boolean syncing,
-        long arrivals) {
+        long arrivals,
+        boolean confirmingRead) {
 
     /** The request for everything but log entries. */
     public static final String REQUEST = "look";

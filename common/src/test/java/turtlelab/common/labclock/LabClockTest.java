@@ -132,4 +132,18 @@ class LabClockTest {
         assertThat(changes).isCompleted();
         assertThat(worst).isZero();
     }
+
+    @Test
+    void aPauseWithoutALimitOutlastsABreakAndEverySpeedChange() {
+        warden.removePauseLimit();
+        warden.set(ClockSpeed.TENTH, Duration.ZERO);
+        warden.set(ClockSpeed.HAND, Duration.ZERO);
+
+        assertThat(labMillisIn(Duration.ofDays(2))).isZero();
+        assertThat(node.speed())
+                .isEqualTo(ClockSpeed.HAND)
+                .isEqualTo(LabClock.speedIn(file, machine));
+        warden.set(ClockSpeed.FULL, Duration.ZERO);
+        assertThat(labMillisIn(Duration.ofSeconds(1))).isEqualTo(1000);
+    }
 }

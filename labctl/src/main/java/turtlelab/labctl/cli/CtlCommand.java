@@ -66,7 +66,7 @@ final class CtlCommand {
     /** An emulated node takes seconds for the first request of each kind. */
     private static final Duration EMULATED_TIMEOUT = Duration.ofMinutes(1);
 
-    private static final Duration MANUAL_TIMEOUT = Duration.ofHours(1);
+    private static final Duration MANUAL_TIMEOUT = Duration.ofDays(1);
     private static final String PAUSED_NOTICE =
             "labctl: time is paused; requests that need other nodes wait for `labctl time deliver`";
 

@@ -152,6 +152,14 @@ public final class FaultDaemonProcess {
         daemon().launch(List.of(), ChildJvm.command(MAIN, List.of()));
     }
 
+    /** Starts the daemon of a new lab, whose pauses last until time is resumed. */
+    public void startWithoutPauseLimit(ClockSpeed speed) {
+        ensureRunning();
+        var clock = clock(); // the daemon writes it only on request
+        clock.removePauseLimit();
+        clock.set(speed, Duration.ZERO);
+    }
+
     /** Kills the fault daemon and deletes all faults; their effects disappear with the nodes. */
     public void stop() throws InterruptedException {
         daemon().kill();

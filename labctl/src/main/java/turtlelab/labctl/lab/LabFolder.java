@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import turtlelab.common.base.Json;
@@ -24,6 +25,7 @@ public final class LabFolder {
 
     private static final String SEAT_PREFIX = NAME + "-";
     private static final String SHORT_LIVED = "short-lived";
+    private static final String CREATED = "created";
 
     private final Path path;
 
@@ -137,6 +139,12 @@ public final class LabFolder {
     /** Marks the lab as made for one test or exercise, until it is destroyed. */
     public void markShortLived() {
         save(SHORT_LIVED, "true");
+        save(CREATED, Instant.now().toString());
+    }
+
+    /** Tells a short-lived lab from the one that it has just replaced; empty for other labs. */
+    public Optional<String> creationTime() {
+        return saved(CREATED);
     }
 
     boolean isShortLived() {
@@ -179,6 +187,16 @@ public final class LabFolder {
     /** The event log of the view, kept for the lifetime of the lab. */
     public Path eventLog() {
         return saved().resolve("view.jsonl");
+    }
+
+    /** What the view has recorded for a replay. */
+    public Path recording() {
+        return saved().resolve("recording.jsonl");
+    }
+
+    /** The moves made in a challenge. */
+    public Path moves() {
+        return saved().resolve("moves.jsonl");
     }
 
     private Path saved() {

@@ -21,7 +21,12 @@ import turtlelab.labctl.fault.relay.MessageEvent;
  * returns sentences about its effects once the nodes have reacted, so that a script of steps has
  * the same outcome every time.
  */
-record ManualStepper(RelayControlClient control, ClusterInspector inspector, Clock time) {
+record ManualStepper(
+        RelayControlClient control,
+        ClusterInspector inspector,
+        Clock time,
+        MoveLog moves,
+        boolean isVisible) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     private static final Duration DELIVERY_TIMEOUT = Duration.ofSeconds(10);
 
@@ -44,7 +49,10 @@ record ManualStepper(RelayControlClient control, ClusterInspector inspector, Clo
         var selected = select(selector, scope);
         var left = selected;
         while (!left.isEmpty() && !deadline.isOver()) {
-            happened.addAll(deliverTogether(oldestPerReceiver(left)));
+            // A challenge needs the effect of each single move.
+            happened.addAll(
+                    deliverTogether(
+                            moves.isEnabled() ? left.subList(0, 1) : oldestPerReceiver(left)));
             left =
                     matching(selector).stream()
                             .filter(
@@ -71,7 +79,12 @@ record ManualStepper(RelayControlClient control, ClusterInspector inspector, Clo
         var before = inspector.poll();
         var happened = new ArrayList<String>();
         for (var message : messages) {
-            happened.add(outcome(message, control.deliverHeld(message.number()), "delivered"));
+            record(Move.Kind.DELIVER, message);
+            happened.add(
+                    outcome(
+                            message,
+                            control.deliverHeld(message.number(), isVisible),
+                            "delivered"));
         }
         var numbers = messages.stream().map(MessageEvent::number).toList();
         var deadline = Deadline.in(DELIVERY_TIMEOUT, time);
@@ -103,9 +116,27 @@ record ManualStepper(RelayControlClient control, ClusterInspector inspector, Clo
             throws IOException, InterruptedException {
         var happened = new ArrayList<String>();
         for (var message : select(selector, scope)) {
+            record(Move.Kind.DROP, message);
             happened.add(outcome(message, control.dropHeld(message.number()), "dropped"));
         }
         return happened;
+    }
+
+    private void record(Move.Kind kind, MessageEvent message) throws IOException {
+        if (moves.isEnabled()) {
+            record(kind, Move.identify(message, control.state().held()));
+        }
+    }
+
+    /** Notes a move that is about to be made, if this is a challenge. */
+    void record(Move.Kind kind, List<String> words) throws IOException {
+        if (moves.isEnabled()) {
+            moves.add(new Move(kind, words, summarize()));
+        }
+    }
+
+    Map<String, NodeSummary> summarize() throws IOException {
+        return NodeSummary.ofAll(inspector.pollWithEntries(), control.state().held());
     }
 
     private static String outcome(MessageEvent message, boolean done, String verb) {
@@ -127,6 +158,7 @@ record ManualStepper(RelayControlClient control, ClusterInspector inspector, Clo
         var happened = new ArrayList<String>();
         for (var node : nodes) {
             var before = inspector.poll();
+            record(Move.Kind.TIMEOUT, List.of(node));
             if (!inspector.expireTimer(node)) {
                 throw silent(node);
             }

@@ -16,7 +16,8 @@ public record MessageSelector(
         UNTIL_IDLE
     }
 
-    static MessageSelector of(Optional<Long> number) {
+    /** The message of this number, or else any. */
+    public static MessageSelector of(Optional<Long> number) {
         return new MessageSelector(number, List.of(), List.of(), List.of());
     }
 

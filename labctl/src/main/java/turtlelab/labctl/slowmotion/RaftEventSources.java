@@ -19,9 +19,11 @@ public final class RaftEventSources {
      */
     public static List<LabEventSource> sources(
             Supplier<LiveLab> lab, Consumer<String> onFailedCall) {
-        return List.of(
-                new RaftStatusSource(lab, onFailedCall),
-                new RelaySource(lab),
-                new ClockSource(lab));
+        return List.of(new RaftStatusSource(lab, onFailedCall), new RelaySource(lab));
+    }
+
+    /** The source of the clock's speed, which costs the nodes nothing. */
+    public static LabEventSource clock(Supplier<LiveLab> lab) {
+        return new ClockSource(lab);
     }
 }

@@ -2,14 +2,17 @@ package turtlelab.labctl.slowmotion;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import turtlelab.common.base.Deadline;
 import turtlelab.common.base.IoErrors;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.common.labclock.RaftStatusReport;
+import turtlelab.common.labcontrol.LabSocket;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.fault.daemon.RelayControlClient;
@@ -19,18 +22,25 @@ import turtlelab.labctl.lab.LiveLab;
 /**
  * A controller that slows a lab's clock or steps it manually. Steps return their outcome as
  * sentences, and throw {@link LabException} if they are not possible.
+ *
+ * @param isVisible whether a delivered message travels long enough for a view to show it
  */
-public record TimeController(LiveLab lab) {
+public record TimeController(LiveLab lab, boolean isVisible) {
 
     private static final int DELAYS_PER_TIMEOUT = 10;
+    private static final Duration ELECTION_POLL = Duration.ofMillis(200);
     private static final Duration DEFAULT_ELECTION_TIMEOUT = Duration.ofSeconds(1);
+
+    public TimeController(LiveLab lab) {
+        this(lab, true);
+    }
 
     private interface Call<T> {
         T on(RelayControlClient control) throws IOException, InterruptedException;
     }
 
-    private interface Step {
-        List<String> on(ManualStepper stepper) throws IOException, InterruptedException;
+    private interface Step<T> {
+        T on(ManualStepper stepper) throws IOException, InterruptedException;
     }
 
     /** The Raft state of the running nodes by name; empty in a lab without slow motion. */
@@ -93,6 +103,7 @@ public record TimeController(LiveLab lab) {
             throw refusal(
                     "time runs at normal speed: run `labctl time manual` or `labctl time 0.1x`");
         }
+        recordMove(Move.Kind.NEXT, List.of());
         return call(
                 control -> {
                     try (var inspector = ClusterInspector.of(lab)) {
@@ -129,11 +140,70 @@ public record TimeController(LiveLab lab) {
         return step(it -> it.expireTimers(nodes.stream().map(NodeSpec::name).toList()));
     }
 
-    private List<String> step(Step step) throws InterruptedException {
+    /** Notes a move that is about to be made, if this is a challenge. */
+    public void recordMove(Move.Kind kind, List<String> words) throws InterruptedException {
+        if (new MoveLog(lab.folder().moves()).isEnabled()) {
+            var _ =
+                    step(
+                            it -> {
+                                it.record(kind, words);
+                                return words;
+                            });
+        }
+    }
+
+    /** The state of each running node, as far as two runs of the same moves share it. */
+    public Map<String, NodeSummary> summarize() throws InterruptedException {
+        return step(ManualStepper::summarize);
+    }
+
+    /**
+     * Lets this node win the first election of a cluster that was started while time was paused,
+     * and resumes time. Meanwhile time is too slow for any other timer to expire.
+     */
+    public void electFirst(String node, Duration timeout) throws InterruptedException {
+        var deadline = Deadline.in(timeout, lab.time());
+        var _ =
+                deadline.await(
+                        ELECTION_POLL,
+                        () -> Files.exists(new LabSocket(lab.faultDaemon().path()).file()));
+        call(
+                control -> {
+                    control.set(ClockSpeed.HUNDREDTH, Duration.ZERO);
+                    var _ = deadline.await(ELECTION_POLL, () -> campaign(node));
+                    control.set(ClockSpeed.FULL, Duration.ZERO);
+                    return node;
+                });
+    }
+
+    /** Returns whether it leads. A pre-vote changes no term, so it may be repeated. */
+    private boolean campaign(String node) {
+        try (var inspector = ClusterInspector.of(lab)) {
+            var role =
+                    Optional.ofNullable(inspector.poll().get(node))
+                            .map(it -> it.standing().office())
+                            .orElse(RaftStatusReport.RaftRole.CANDIDATE);
+            if (role == RaftStatusReport.RaftRole.FOLLOWER
+                    || role == RaftStatusReport.RaftRole.ASKING) {
+                var _ = inspector.expireTimer(node);
+            }
+            return role == RaftStatusReport.RaftRole.LEADER;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private <T> T step(Step<T> step) throws InterruptedException {
         return call(
                 control -> {
                     try (var inspector = ClusterInspector.of(lab)) {
-                        return step.on(new ManualStepper(control, inspector, lab.time()));
+                        return step.on(
+                                new ManualStepper(
+                                        control,
+                                        inspector,
+                                        lab.time(),
+                                        new MoveLog(lab.folder().moves()),
+                                        isVisible));
                     }
                 });
     }

@@ -28,8 +28,10 @@ public record ToolVersion(Tool tool, String version) {
         var parts = NAME.matcher(text);
         if (!parts.matches()) {
             throw LabException.invalid(
-                    "'%s' is not a tool: write etcd@3.6, etcd@3.5.30 or kubernetes"
-                            .formatted(text));
+                    namesEtcd(text)
+                            ? "'%s' is not a version: write etcd@3.6 or etcd@3.5.30".formatted(text)
+                            : "'%s' is not a tool: write etcd@3.6, etcd@3.5.30 or kubernetes"
+                                    .formatted(text));
         }
         var parsed =
                 new ToolVersion(

@@ -39,7 +39,8 @@ class RaftEventEmitterTest {
                                 ? List.of(new RaftStatusReport.PeerIndexes("b", last + 1, first))
                                 : List.of(),
                         false,
-                        0);
+                        0,
+                        false);
         asked.add(teller.nextRequest(Duration.ofMillis(millis).toNanos()));
         teller.emit(statusReport, Duration.ofMillis(millis).toNanos(), false);
     }

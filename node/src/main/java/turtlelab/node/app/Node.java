@@ -8,10 +8,12 @@ import turtlelab.node.app.maintenance.MaintenanceTasks;
 import turtlelab.node.app.snapshot.EtcdDataDirImporter;
 import turtlelab.node.base.Closer;
 import turtlelab.node.base.TimeSource;
+import turtlelab.node.consensus.raft.RaftRules;
 import turtlelab.node.consensus.wal.WalMetrics;
 import turtlelab.node.discovery.DataDir;
 import turtlelab.node.discovery.DiscoveryMethod;
 import turtlelab.node.labcontrol.DiskLayer;
+import turtlelab.node.labcontrol.LabControlServer;
 import turtlelab.node.labcontrol.RaftInspector;
 import turtlelab.node.labcontrol.UnsyncedDisk;
 import turtlelab.node.lease.V2Expiry;
@@ -52,14 +54,16 @@ public final class Node implements AutoCloseable {
      *     which
      */
     public static Node start(NodeConfig config, TimeSource time) throws Exception {
-        return start(config, time, DiskLayer.PLAIN);
+        return open(config, time, DiskLayer.PLAIN, RaftRules.STRICT);
     }
 
-    static Node start(NodeConfig config, TimeSource time, DiskLayer disk) throws Exception {
-        return open(config, time, config.directories().synced() ? disk : new UnsyncedDisk(disk));
+    static Node start(NodeConfig config, LabControlServer lab) throws Exception {
+        return open(config, lab.time(), lab.disk(), lab.rules());
     }
 
-    private static Node open(NodeConfig config, TimeSource time, DiskLayer disk) throws Exception {
+    private static Node open(NodeConfig config, TimeSource time, DiskLayer layer, RaftRules rules)
+            throws Exception {
+        var disk = config.directories().synced() ? layer : new UnsyncedDisk(layer);
         try (var opening = new Closer()) {
             var shutdown = new ShutdownCause(config.directories().data(), time);
             var factory = NodeFactory.of(config, time, shutdown);
@@ -83,7 +87,7 @@ public final class Node implements AutoCloseable {
             var lessor = opening.add(factory.lessor(replica));
             var routes = new PeerRoutes(replica, members, lessor, time, config.behaviour().info());
             opening.add(factory.peerPort(network, routes));
-            var engine = factory.engine(replica, log, network, binding.traffic());
+            var engine = factory.engine(replica, log, network, binding.traffic(), rules);
             opening.add(() -> engine.transferAndClose(TRANSFER_TIMEOUT));
             replica.connect(engine);
             binding.connect(engine);

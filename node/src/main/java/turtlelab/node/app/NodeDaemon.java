@@ -25,9 +25,9 @@ final class NodeDaemon {
         var data = config.directories().data();
         Node node;
         try {
-            var lab = new LabControlServer(System.getenv());
-            node = Node.start(config, lab.time(), lab.disk());
-            lab.listenIn(data, node.inspector()::handle);
+            var lab = new LabControlServer(System.getenv(), data);
+            node = Node.start(config, lab);
+            lab.listen(node.inspector()::handle);
         } catch (Exception e) {
             if (e instanceof NodeStartException) {
                 LOG.error("{}", e.getMessage());

@@ -14,6 +14,7 @@ import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.engine.EngineConfig;
 import turtlelab.node.consensus.raft.RaftConfig;
 import turtlelab.node.consensus.raft.RaftLimits;
+import turtlelab.node.consensus.raft.RaftRules;
 import turtlelab.node.consensus.runtime.EngineRuntime;
 import turtlelab.node.consensus.runtime.RaftConsensus;
 import turtlelab.node.consensus.wal.LogStore;
@@ -200,7 +201,11 @@ record NodeFactory(
     }
 
     RaftConsensus engine(
-            LocalReplica replica, LogStore log, PeerTransport transport, AppendTraffic traffic)
+            LocalReplica replica,
+            LogStore log,
+            PeerTransport transport,
+            AppendTraffic traffic,
+            RaftRules rules)
             throws IOException {
         var timing = config.behaviour().timing();
         var tick = timing.heartbeat().dividedBy(TICKS_PER_HEARTBEAT);
@@ -215,6 +220,7 @@ record NodeFactory(
                         limits(timing.snapshotCount()));
         return RaftConsensus.open(
                 EngineConfig.defaults(raft)
+                        .withRules(rules)
                         .withSnapshots(SNAPSHOT_CHUNK_BYTES, kept)
                         .withLargeWindow(),
                 new EngineRuntime(time, tick, new SplittableRandom()),

@@ -69,9 +69,12 @@ final class TrainingCluster implements AutoCloseable {
 
     private static Node startWithLabControl(NodeConfig config, Path folder) throws Exception {
         var clock = folder.resolve("clock").toString();
-        var lab = new LabControlServer(Map.of(LabSocket.VARIABLE, "on", LabClock.VARIABLE, clock));
-        var node = Node.start(config, lab.time(), lab.disk());
-        lab.listenIn(config.directories().data(), node.inspector()::handle);
+        var lab =
+                new LabControlServer(
+                        Map.of(LabSocket.VARIABLE, "on", LabClock.VARIABLE, clock),
+                        config.directories().data());
+        var node = Node.start(config, lab);
+        lab.listen(node.inspector()::handle);
         return node;
     }
 

@@ -18,10 +18,13 @@ import org.slf4j.LoggerFactory;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.IoErrors;
 import turtlelab.common.labclock.LabClock;
+import turtlelab.common.labcontrol.ChallengeData;
 import turtlelab.common.labcontrol.ControlSocketServer;
 import turtlelab.common.labcontrol.LabSocket;
 import turtlelab.common.labcontrol.NodeFaults;
+import turtlelab.common.labcontrol.SafetyRule;
 import turtlelab.node.base.TimeSource;
+import turtlelab.node.consensus.raft.RaftRules;
 
 /**
  * The control server through which a lab injects disk and clock faults. Outside a lab it provides
@@ -36,18 +39,25 @@ public final class LabControlServer {
 
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(30);
 
+    private final Path data;
     private final boolean isEnabled;
     private final FaultyTime time = new FaultyTime(TimeSource.SYSTEM);
     private final FaultyDisk disk = new FaultyDisk(Clock.SYSTEM);
     private final Optional<LabTime> labTime;
+    private final Optional<ChallengeRules> challenge;
 
     /** A handler of the requests that set no fault, such as a {@link RaftInspector}. */
     public interface Inspector {
         String handle(String request, boolean followsLab) throws IOException;
     }
 
-    public LabControlServer(Map<String, String> environment) {
+    public LabControlServer(Map<String, String> environment, Path data) {
+        this.data = data;
         isEnabled = "on".equals(environment.get(LabSocket.VARIABLE));
+        challenge =
+                isEnabled && new ChallengeData(data).isMarked()
+                        ? Optional.of(new ChallengeRules())
+                        : Optional.empty();
         labTime =
                 Optional.ofNullable(environment.get(LabClock.VARIABLE))
                         .filter(_ -> isEnabled)
@@ -76,8 +86,12 @@ public final class LabControlServer {
         return isEnabled ? disk : DiskLayer.PLAIN;
     }
 
+    public RaftRules rules() {
+        return challenge.isPresent() ? challenge.get() : RaftRules.STRICT;
+    }
+
     /** Listens in the locked data directory until the process exits. */
-    public void listenIn(Path data, Inspector inspector) {
+    public void listen(Inspector inspector) {
         if (!isEnabled) {
             return;
         }
@@ -101,9 +115,21 @@ public final class LabControlServer {
             losePower();
             return LabSocket.DONE;
         }
+        if (request.startsWith(ChallengeData.RULE_OFF)) {
+            return turnOff(request.substring(ChallengeData.RULE_OFF.length()));
+        }
         var faults = NodeFaults.parse(request);
         faults.ifPresent(this::set);
         return faults.isPresent() ? LabSocket.DONE : inspector.handle(request, labTime.isPresent());
+    }
+
+    private String turnOff(String name) {
+        if (challenge.isEmpty()) {
+            return "refused: a safety rule can be turned off only in the lab of a challenge";
+        }
+        var rule = SafetyRule.parse(name);
+        rule.ifPresent(challenge.get()::turnOff);
+        return rule.isPresent() ? LabSocket.DONE : ControlSocketServer.NOT_UNDERSTOOD;
     }
 
     /** The caller sends SIGKILL next. If it dies first, this process must not hang for ever. */

@@ -92,7 +92,8 @@ public record RaftInspector(RaftConsensus engine, Replica replica, LongSupplier 
                                                 hex(it.id()), it.next(), it.match()))
                         .toList(),
                 view.view().syncing(),
-                engine.arrivals());
+                engine.arrivals(),
+                view.view().confirmingRead());
     }
 
     /** Two logs that share an entry share all before it. */

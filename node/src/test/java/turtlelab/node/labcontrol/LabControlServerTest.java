@@ -1,7 +1,9 @@
 package turtlelab.node.labcontrol;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -11,13 +13,18 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import turtlelab.common.base.Clock;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.common.labclock.LabClock;
+import turtlelab.common.labcontrol.ChallengeData;
 import turtlelab.common.labcontrol.ControlSocketServer;
 import turtlelab.common.labcontrol.LabSocket;
 import turtlelab.common.labcontrol.NodeFaults;
+import turtlelab.common.labcontrol.SafetyRule;
 import turtlelab.node.base.TimeSource;
+import turtlelab.node.consensus.raft.RaftRules;
 
 class LabControlServerTest {
     private static final NodeFaults A_DAY_AHEAD = new NodeFaults(false, false, 0, 86_400_000, 1);
@@ -27,8 +34,8 @@ class LabControlServerTest {
 
     @Test
     void aNodeOutsideALabHasNoControlServer() {
-        var lab = new LabControlServer(Map.of());
-        lab.listenIn(data, NO_INSPECTOR);
+        var lab = new LabControlServer(Map.of(), data);
+        lab.listen(NO_INSPECTOR);
         assertThat(data).isEmptyDirectory();
         assertThat(lab.time()).isSameAs(TimeSource.SYSTEM);
         assertThat(lab.disk()).isSameAs(DiskLayer.PLAIN);
@@ -37,8 +44,8 @@ class LabControlServerTest {
     @Test
     void theSocketIsOwnerOnlyAndReplacesAStaleOne() throws Exception {
         var socket = Files.createFile(new LabSocket(data).file());
-        var lab = new LabControlServer(Map.of(LabSocket.VARIABLE, "on"));
-        lab.listenIn(data, NO_INSPECTOR);
+        var lab = new LabControlServer(Map.of(LabSocket.VARIABLE, "on"), data);
+        lab.listen(NO_INSPECTOR);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(socket)))
                 .isEqualTo("rw-------");
         assertThat(LabControlServer.forward(data, A_DAY_AHEAD.line(), System.err)).isZero();
@@ -54,7 +61,8 @@ class LabControlServerTest {
                                         LabSocket.VARIABLE,
                                         "on",
                                         LabClock.VARIABLE,
-                                        file.toString()))
+                                        file.toString()),
+                                data)
                         .time();
         assertThat(time.isSlowed()).isFalse();
         LabClock.open(file, Clock.SYSTEM).set(ClockSpeed.HAND, Duration.ZERO);
@@ -67,7 +75,9 @@ class LabControlServerTest {
 
     @Test
     void theLabClockIsIgnoredUnlessLabControlIsEnabled() {
-        var lab = new LabControlServer(Map.of(LabClock.VARIABLE, data.resolve("clock").toString()));
+        var lab =
+                new LabControlServer(
+                        Map.of(LabClock.VARIABLE, data.resolve("clock").toString()), data);
         assertThat(lab.time().ofCluster()).isSameAs(TimeSource.SYSTEM);
         assertThat(data).isEmptyDirectory();
     }
@@ -95,5 +105,37 @@ class LabControlServerTest {
         real.addAndGet(100);
         assertThat(time.nanos()).isEqualTo(1300);
         assertThat(time.now()).isEqualTo(Instant.EPOCH);
+    }
+
+    @ParameterizedTest
+    @EnumSource(SafetyRule.class)
+    void anOrdinaryNodeRefusesToTurnOffARule(SafetyRule rule) {
+        var lab = new LabControlServer(Map.of(LabSocket.VARIABLE, "on"), data);
+        lab.listen(NO_INSPECTOR);
+
+        assertThatThrownBy(() -> new LabSocket(data).send(ChallengeData.RULE_OFF + rule))
+                .hasMessageContaining("only in the lab of a challenge");
+        assertThat(lab.rules()).isSameAs(RaftRules.STRICT);
+    }
+
+    @Test
+    void aChallengeKeepsAllRulesUntilItsSocketTurnsOneOff() throws IOException {
+        new ChallengeData(data).mark();
+        var lab = new LabControlServer(Map.of(LabSocket.VARIABLE, "on"), data);
+        lab.listen(NO_INSPECTOR);
+        assertThat(lab.rules().mayCommit(2, 4)).isFalse();
+
+        new LabSocket(data).send(ChallengeData.RULE_OFF + SafetyRule.OWN_TERM_COMMIT);
+
+        assertThat(lab.rules().mayCommit(2, 4)).isTrue();
+        assertThat(lab.rules().readConfirmed(false)).isFalse();
+        assertThat(new LabControlServer(Map.of(), data).rules()).isSameAs(RaftRules.STRICT);
+    }
+
+    @Test
+    void existingDataCannotBecomeAChallenge() throws IOException {
+        Files.createDirectory(data.resolve("member"));
+
+        assertThatThrownBy(() -> new ChallengeData(data).mark()).hasMessageContaining("holds data");
     }
 }

@@ -57,6 +57,8 @@ public record LabAction(Type verb, List<String> words) {
         /** Delivers the held message with this number. */
         LET_GO(ArgType.NUMBER),
         LOSE(ArgType.NUMBER),
+        DELIVER_ALL,
+        DROP_ALL,
         LESSON_START(ArgType.NAME),
         LESSON_START_ETCD(ArgType.NAME),
         /** Runs the step's command with this number; the page never sends a command line. */
@@ -67,6 +69,8 @@ public record LabAction(Type verb, List<String> words) {
         LESSON_HINT,
         LESSON_SOLVE,
         LESSON_RESET,
+        /** Begins the step with this number. */
+        LESSON_RETRY(ArgType.NUMBER),
         LESSON_NEXT,
         INCIDENT_START(ArgType.NAME),
         INCIDENT_START_ETCD(ArgType.NAME),

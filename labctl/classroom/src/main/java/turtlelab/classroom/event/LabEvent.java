@@ -14,9 +14,18 @@ import java.util.Optional;
  * milliseconds, and nodes are identified by name.
  */
 public sealed interface LabEvent {
-    /** The nodes of the lab, in their order; one that is missing here is gone. */
+    /**
+     * The nodes of the lab, in their order; one that is missing here is gone.
+     *
+     * @param warning says which safety rule a challenge has turned off
+     */
     @JsonTypeName("lab")
-    record Lab(String engine, String driver, List<String> nodes) implements LabEvent {}
+    record Lab(String engine, String driver, List<String> nodes, Optional<String> warning)
+            implements LabEvent {
+        public Lab(String engine, String driver, List<String> nodes) {
+            this(engine, driver, nodes, Optional.empty());
+        }
+    }
 
     /**
      * A node's health. Unless it is {@code HEALTHY} or {@code UNHEALTHY}, its role, log and
@@ -177,7 +186,23 @@ public sealed interface LabEvent {
             List<String> commands,
             Optional<String> question,
             List<String> choices,
-            boolean usesIncident) {}
+            boolean usesIncident,
+            Optional<StepGuide> guide) {}
+
+    /**
+     * What the page shows and hides in a step.
+     *
+     * @param tools the groups of controls that it needs
+     * @param warnings why an action would make it a dead end, by the verb and its node or key
+     * @param wasChecked whether the learner has asked what is missing
+     * @param result what a challenge has shown
+     */
+    record StepGuide(
+            List<String> tools,
+            Map<String, String> warnings,
+            boolean wasChecked,
+            boolean deadEnd,
+            Optional<String> result) {}
 
     /** The built-in lessons and incidents, and the names of the completed lessons. */
     @JsonTypeName("course")
@@ -281,6 +306,8 @@ public sealed interface LabEvent {
         MEMBERS,
         CLIENT,
         CLOCK,
-        NOTE
+        NOTE,
+        COMMIT,
+        OVERWRITE
     }
 }

@@ -45,7 +45,9 @@ public final class EventLogFile implements Consumer<TimedEvent> {
 
     @Override
     public synchronized void accept(TimedEvent timed) {
-        if (!EventWindow.isSignificant(timed.event()) || isLearnerState(timed.event())) {
+        if (!EventWindow.isSignificant(timed.event())
+                || isLearnerState(timed.event())
+                || namesKeys(timed.event())) {
             return;
         }
         view = view.with(timed.event());
@@ -65,6 +67,11 @@ public final class EventLogFile implements Consumer<TimedEvent> {
         return event instanceof LabEvent.Lesson
                 || event instanceof LabEvent.Course
                 || event instanceof LabEvent.Pager;
+    }
+
+    private static boolean namesKeys(LabEvent event) {
+        return event instanceof LabEvent.Moment it
+                && (it.topic() == LabEvent.Topic.COMMIT || it.topic() == LabEvent.Topic.OVERWRITE);
     }
 
     private void begin(long at) throws IOException {

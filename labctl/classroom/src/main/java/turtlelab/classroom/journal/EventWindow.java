@@ -68,11 +68,11 @@ final class EventWindow {
         int skipped = significant.isEmpty() ? older.size() : older.indexOf(significant.getFirst());
         var first = fold(base, older.subList(0, skipped));
         var logs = fold(first, older.subList(skipped, older.size())).events().stream();
-        var states = first.events().stream().filter(it -> !(it instanceof LabEvent.Log));
+        var states = first.events().stream().filter(EventWindow::isSignificant);
         return Stream.of(
                         at(significant.isEmpty() ? detail : significant, states),
                         significant.stream(),
-                        at(detail, logs.filter(LabEvent.Log.class::isInstance)),
+                        at(detail, logs.filter(it -> !isSignificant(it))),
                         detail.stream())
                 .flatMap(Function.identity())
                 .toList();

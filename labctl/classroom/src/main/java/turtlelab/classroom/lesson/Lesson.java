@@ -46,6 +46,26 @@ public record Lesson(
                 .orElse(lessonSetup);
     }
 
+    /**
+     * The step from which solutions are replayed to reach this one: the last with a lab of its own,
+     * unless earlier steps may have left captured values or files.
+     */
+    public int firstToReplay(int number) {
+        boolean leavesFiles =
+                steps.stream()
+                        .flatMap(LessonStep::lines)
+                        .anyMatch(
+                                it ->
+                                        it instanceof LessonLine.Run run
+                                                && String.join(" ", run.args())
+                                                        .contains("{scratch}"));
+        int first = captures.isEmpty() && !leavesFiles ? number : 1;
+        while (first > 1 && (step(first).start().isEmpty() || step(first).repeatsMoves())) {
+            first--;
+        }
+        return first;
+    }
+
     /** The setups of all its labs. */
     public Stream<LessonSetup> setups() {
         return Stream.concat(

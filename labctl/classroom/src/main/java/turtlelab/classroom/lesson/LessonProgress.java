@@ -96,7 +96,28 @@ public record LessonProgress(
 
     /** Before the step after this one. */
     public LessonProgress next() {
-        return with(step + 1, hints, fresh());
+        return before(step + 1);
+    }
+
+    /** Before the step of this number. */
+    public LessonProgress before(int number) {
+        return with(number, hints, fresh());
+    }
+
+    /** With the counts of an earlier attempt, and with its hints and prediction if it was here. */
+    public LessonProgress continuing(LessonProgress earlier) {
+        var kept = earlier.step == step ? earlier.here : here;
+        return new LessonProgress(
+                lesson,
+                minutes,
+                step,
+                steps,
+                began,
+                lastMet,
+                earlier.attempts,
+                0,
+                earlier.hints,
+                new StepState(here.began(), met(), kept.hints(), kept.chosen(), false));
     }
 
     private LessonProgress with(int at, int used, StepState there) {

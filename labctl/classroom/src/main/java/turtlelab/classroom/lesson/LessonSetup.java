@@ -3,6 +3,7 @@ package turtlelab.classroom.lesson;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import turtlelab.common.labcontrol.SafetyRule;
 
 /**
  * The initial lab of a lesson, set up in the order of these components.
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param waiting the flags of further nodes that are created but not started; those without flags
  *     are initial members too
  * @param then lines run last
+ * @param ruleOff the rule that a challenge turns off after those lines
  */
 public record LessonSetup(
         List<LessonLine.Run> serve,
@@ -27,7 +29,8 @@ public record LessonSetup(
         List<Map<String, String>> waiting,
         Map<String, String> keys,
         Optional<String> leader,
-        List<LessonLine> then) {
+        List<LessonLine> then,
+        Optional<SafetyRule> ruleOff) {
 
     /** How many nodes are made. */
     public int size() {
@@ -36,5 +39,22 @@ public record LessonSetup(
 
     public boolean needsEtcd() {
         return engine.equals("etcd");
+    }
+
+    /** The same lab, with all rules. */
+    public LessonSetup withAllRules() {
+        return new LessonSetup(
+                serve,
+                first,
+                engine,
+                relay,
+                tls,
+                settings,
+                nodes,
+                waiting,
+                keys,
+                leader,
+                then,
+                Optional.empty());
     }
 }

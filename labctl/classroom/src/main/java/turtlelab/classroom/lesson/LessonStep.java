@@ -14,6 +14,7 @@ import turtlelab.classroom.lesson.check.StepCondition;
  * @param start a new lab for this and the following steps
  * @param before lines run when the step begins
  * @param variants lines by their role; only the solution is never empty
+ * @param repeatsMoves whether it begins with the moves of the challenge before it, with all rules
  */
 public record LessonStep(
         String name,
@@ -25,7 +26,8 @@ public record LessonStep(
         Optional<LiveQuestion> question,
         List<StepCondition> check,
         List<String> hints,
-        Map<Variant, List<LessonLine>> variants) {
+        Map<Variant, List<LessonLine>> variants,
+        boolean repeatsMoves) {
     /** A way through a step. */
     public enum Variant {
         SOLVE("solve"),

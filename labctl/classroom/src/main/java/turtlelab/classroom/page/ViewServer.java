@@ -1,12 +1,17 @@
 package turtlelab.classroom.page;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.function.Supplier;
 import turtlelab.classroom.action.ActionExecutor;
 import turtlelab.classroom.journal.EventFeed;
+import turtlelab.classroom.journal.RunRecording;
 import turtlelab.classroom.web.PageServer;
 
 /** An HTTP server for the live view of one lab and its actions. */
@@ -24,12 +29,17 @@ public final class ViewServer implements AutoCloseable {
      *
      * @throws IOException if it cannot listen; the message names the fix
      */
-    public static ViewServer start(InetSocketAddress where, EventFeed feed, ActionExecutor executor)
+    public static ViewServer start(
+            InetSocketAddress where,
+            EventFeed feed,
+            ActionExecutor executor,
+            Supplier<Path> recording)
             throws IOException {
         return start(
                 where,
                 new EventStreams(feed, InstantSource.system()),
                 executor,
+                recording,
                 PageServer.IDLE_TIMEOUT);
     }
 
@@ -37,6 +47,7 @@ public final class ViewServer implements AutoCloseable {
             InetSocketAddress where,
             EventStreams streams,
             ActionExecutor executor,
+            Supplier<Path> recording,
             Duration timeout)
             throws IOException {
         var actions = new ActionEndpoint(executor);
@@ -47,6 +58,16 @@ public final class ViewServer implements AutoCloseable {
                         timeout,
                         routes -> {
                             routes.read("/events", streams::serve);
+                            routes.read(
+                                    "/replay",
+                                    http ->
+                                            http.contentType("application/octet-stream")
+                                                    .result(
+                                                            ReplayPage.render(
+                                                                            RunRecording.read(
+                                                                                    recording
+                                                                                            .get()))
+                                                                    .getBytes(UTF_8)));
                             routes.change("/what-if", actions::preview);
                             routes.change("/do", actions::perform);
                         });

@@ -15,7 +15,9 @@ public record ChangeDescriber(LabViewState before) {
         var moments =
                 switch (event) {
                     case LabEvent.Node node -> node(node).stream();
-                    case LabEvent.Role role -> role(role).stream();
+                    case LabEvent.Role role ->
+                            Stream.concat(role(role).stream(), vote(role).stream());
+                    case LabEvent.Log log -> new LogDescriber(before).describe(log).stream();
                     case LabEvent.Cluster cluster -> cluster(cluster).stream();
                     case LabEvent.Members(var members, var cluster) when isSameCluster(cluster) ->
                             members(members);
@@ -70,6 +72,22 @@ public record ChangeDescriber(LabViewState before) {
                                     : "";
                 };
         return about(Topic.ELECTION, role.name(), text);
+    }
+
+    /** Only slow motion leaves time to read it. */
+    private Optional<Moment> vote(LabEvent.Role role) {
+        boolean isNew =
+                before.lastRole(role.name())
+                        .filter(it -> it.term() != role.term() || !it.vote().equals(role.vote()))
+                        .isPresent();
+        return role.vote()
+                .filter(it -> isNew && before.rate() < 1 && !it.equals(role.name()))
+                .flatMap(
+                        it ->
+                                about(
+                                        Topic.ELECTION,
+                                        role.name(),
+                                        "votes for %s in term %d".formatted(it, role.term())));
     }
 
     private Optional<Moment> cluster(LabEvent.Cluster now) {

@@ -14,15 +14,19 @@ public final class LabViewState {
     /** The number of log entries retained. */
     static final int ENTRIES = 64;
 
-    private static final LabViewState EMPTY = new LabViewState(Map.of());
+    private static final LabViewState EMPTY = new LabViewState(Map.of(), List.of());
 
     private final Map<Slot, LabEvent> states;
+
+    /** They may wait for longer than any event is kept. */
+    private final List<LabEvent.Message> held;
 
     /** The key of a state; the name is empty for lab-wide state. */
     private record Slot(Class<? extends LabEvent> type, String name) {}
 
-    private LabViewState(Map<Slot, LabEvent> states) {
+    private LabViewState(Map<Slot, LabEvent> states, List<LabEvent.Message> held) {
         this.states = states;
+        this.held = held;
     }
 
     public static LabViewState empty() {
@@ -38,6 +42,9 @@ public final class LabViewState {
 
     /** Returns the view after this event. */
     public LabViewState with(LabEvent event) {
+        if (event instanceof LabEvent.Message message) {
+            return withMessage(message);
+        }
         var slot = slot(event);
         if (slot.isEmpty()) {
             return this;
@@ -52,13 +59,30 @@ public final class LabViewState {
                     new Slot(LabEvent.Role.class, node.name())); // the role ends with the process
             next.remove(new Slot(LabEvent.Cluster.class, node.name()));
         }
-        return new LabViewState(next);
+        boolean isResumed = event instanceof LabEvent.Clock clock && clock.rate() > 0;
+        return new LabViewState(next, isResumed ? List.of() : held);
+    }
+
+    private LabViewState withMessage(LabEvent.Message message) {
+        var others = held.stream().filter(it -> it.number() != message.number()).toList();
+        if (message.fate() == LabEvent.Delivery.HELD) {
+            return new LabViewState(
+                    states, Stream.concat(others.stream(), Stream.of(message)).toList());
+        }
+        return others.size() == held.size() ? this : new LabViewState(states, others);
+    }
+
+    /** The messages that wait for their delivery, the oldest first. */
+    public List<LabEvent.Message> held() {
+        return held;
     }
 
     /** Returns events that rebuild this view from an empty one. */
     public List<LabEvent> events() {
-        return states.values().stream()
-                .sorted(Comparator.comparing(it -> !(it instanceof LabEvent.Lab)))
+        return Stream.concat(
+                        states.values().stream()
+                                .sorted(Comparator.comparing(it -> !(it instanceof LabEvent.Lab))),
+                        held.stream())
                 .toList();
     }
 
@@ -93,6 +117,15 @@ public final class LabViewState {
     /** Empty unless the node responds. */
     public Optional<LabEvent.Log> log(String name) {
         return state(LabEvent.Log.class, name).filter(_ -> responds(name));
+    }
+
+    Optional<LabEvent.Log> lastLog(String name) {
+        return state(LabEvent.Log.class, name);
+    }
+
+    /** The engine of the lab; empty without one. */
+    public String engine() {
+        return state(LabEvent.Lab.class, "").map(LabEvent.Lab::engine).orElse("");
     }
 
     /** Returns the nodes in this role, highest term first. */
@@ -171,6 +204,14 @@ public final class LabViewState {
 
     public boolean hasLesson() {
         return state(LabEvent.Lesson.class, "").filter(it -> !it.name().isEmpty()).isPresent();
+    }
+
+    /** Why this action would make the lesson's step a dead end. */
+    public Optional<String> findWarning(String action) {
+        return state(LabEvent.Lesson.class, "")
+                .flatMap(LabEvent.Lesson::controls)
+                .flatMap(LabEvent.StepControls::guide)
+                .map(it -> it.warnings().get(action));
     }
 
     private <T extends LabEvent> Optional<T> state(Class<T> type, String name) {

@@ -69,6 +69,16 @@ public record ViewCaption(LabViewState view) {
         if (unknown > 0) {
             return "No leader is reachable. " + quorumText(responding, "responds", "respond");
         }
+        var candidates = view.inRole(LabEvent.RaftRole.CANDIDATE);
+        var rivals =
+                candidates.stream()
+                        .filter(it -> it.term() == candidates.getFirst().term())
+                        .map(LabEvent.Role::name)
+                        .toList();
+        if (rivals.size() > 1) {
+            return "No leader. %s request votes in term %d."
+                    .formatted(String.join(" and ", rivals), candidates.getFirst().term());
+        }
         return "No leader. "
                 + first(LabEvent.RaftRole.CANDIDATE)
                         .map(it -> "%s requests votes in term %d.".formatted(it.name(), it.term()))

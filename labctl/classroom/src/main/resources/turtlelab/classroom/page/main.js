@@ -1,11 +1,13 @@
 // @ts-check
 // The page is a function of a journal and a time: live, frozen and replay share one path.
 
+import { Announcements } from "./draw/announcements.js";
 import { Graphs } from "./draw/graphs.js";
 import { Headline } from "./draw/headline.js";
 import { Lists } from "./draw/lists.js";
 import { Logs } from "./draw/logs.js";
 import { Pond, REDUCED_MOTION } from "./draw/diagram.js";
+import { Sequence } from "./draw/sequence.js";
 import { Timeline } from "./draw/timeline.js";
 import { Playhead } from "./model/playhead.js";
 import { CoursePanel } from "./panel/course.js";
@@ -16,6 +18,7 @@ import { LessonPanel } from "./panel/lesson.js";
 import { offerLooks } from "./panel/theme.js";
 import { Replay } from "./panel/replay.js";
 import { SlowMotion } from "./panel/slow-motion.js";
+import { neededTools, Tools } from "./panel/tools.js";
 import { Stream } from "./stream.js";
 
 /** About 30 frames a second, to leave CPU for the nodes. */
@@ -26,9 +29,12 @@ const stream = new Stream();
 const playhead = new Playhead();
 /** @type {import("./scene.js").Choice} */
 const choice = { turtle: "" };
+const slowMotion = new SlowMotion(playhead);
 const parts = [
   new Hands(choice, playhead),
-  new SlowMotion(choice, playhead),
+  slowMotion,
+  new Tools(),
+  new Announcements(),
   new LessonPanel(playhead),
   new CoursePanel(playhead),
   new IncidentPanel(),
@@ -37,6 +43,7 @@ const parts = [
   new Pond(choice),
   new Graphs(),
   new Logs(),
+  new Sequence((message) => slowMotion.createButtons(message)),
   new Lists(playhead),
   new Timeline(playhead),
 ];
@@ -49,7 +56,9 @@ function draw() {
   const time = playhead.time(journal, now);
   const live = playhead.isLive;
   const state = live ? journal.latest : journal.stateAt(time);
-  for (const part of parts) part.draw({ journal, now, time, live, state, choice });
+  const { latest } = journal;
+  const isStage = latest.clock.rate < 1 || neededTools(latest)?.includes("stage") === true;
+  for (const part of parts) part.draw({ journal, now, time, live, state, choice, isStage });
 }
 
 offerLooks();

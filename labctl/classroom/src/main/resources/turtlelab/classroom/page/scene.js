@@ -5,7 +5,6 @@
  * What the user has picked.
  * @typedef {object} Choice
  * @property {string} turtle
- * @property {number} [message] one that is held
  * @property {import("./panel/action-preview.js").Trial} [trial] the action being previewed
  */
 
@@ -17,6 +16,7 @@
  * @property {boolean} live whether that is the present
  * @property {import("./model/state.js").State} state at that moment
  * @property {Choice} choice
+ * @property {boolean} isStage whether Raft is shown message by message
  */
 
 export {};

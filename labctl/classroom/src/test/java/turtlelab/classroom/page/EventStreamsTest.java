@@ -7,6 +7,7 @@ import static turtlelab.classroom.page.ViewServerTest.KILL;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,7 +33,9 @@ class EventStreamsTest {
 
     @Test
     void beyondLoopbackReadingNeedsTheTokenToo() throws IOException {
-        try (var server = ViewServer.start(new InetSocketAddress(0), feed, hands)) {
+        try (var server =
+                ViewServer.start(
+                        new InetSocketAddress(0), feed, hands, () -> Path.of("no-recording"))) {
             var address = server.address();
             var events = new RawPageRequest(address, "GET", "/events");
 
@@ -44,12 +47,12 @@ class EventStreamsTest {
 
     @Test
     void aClosedServerFreesItsPortAndItsTokenIsWorthNothingThere() throws IOException {
-        var first = ViewServer.start(ANY_PORT, feed, hands);
+        var first = ViewServer.start(ANY_PORT, feed, hands, () -> Path.of("no-recording"));
         var old = first.address();
         first.close();
 
         var samePort = new InetSocketAddress(ANY_PORT.getAddress(), old.getPort());
-        try (var _ = ViewServer.start(samePort, feed, hands)) {
+        try (var _ = ViewServer.start(samePort, feed, hands, () -> Path.of("no-recording"))) {
             assertThat(RawPageRequest.change(old, "/do", KILL).response().status()).isEqualTo(401);
         }
     }
@@ -57,7 +60,7 @@ class EventStreamsTest {
     @Test
     void oneReaderTooManyIsToldWhatToDo() throws IOException {
         var sockets = new ArrayList<Socket>();
-        try (var server = ViewServer.start(ANY_PORT, feed, hands)) {
+        try (var server = ViewServer.start(ANY_PORT, feed, hands, () -> Path.of("no-recording"))) {
             var events = new RawPageRequest(server.address(), "GET", "/events");
             while (sockets.size() < EventStreams.MAX_READERS) {
                 sockets.add(events.send());
@@ -80,7 +83,12 @@ class EventStreamsTest {
         var now = new AtomicReference<>(Instant.EPOCH);
         var eventStreams = new EventStreams(feed, now::get);
         try (var server =
-                ViewServer.start(ANY_PORT, eventStreams, hands, PageServer.IDLE_TIMEOUT)) {
+                ViewServer.start(
+                        ANY_PORT,
+                        eventStreams,
+                        hands,
+                        () -> Path.of("no-recording"),
+                        PageServer.IDLE_TIMEOUT)) {
             now.set(Instant.EPOCH.plusSeconds(3600));
             assertThat(server.idleTime()).isEqualTo(Duration.ofHours(1));
 
@@ -111,7 +119,13 @@ class EventStreamsTest {
                             }
                             return Instant.EPOCH;
                         });
-        try (var server = ViewServer.start(ANY_PORT, eventStreams, hands, Duration.ofSeconds(2));
+        try (var server =
+                        ViewServer.start(
+                                ANY_PORT,
+                                eventStreams,
+                                hands,
+                                () -> Path.of("no-recording"),
+                                Duration.ofSeconds(2));
                 var _ = new RawPageRequest(server.address(), "GET", "/events").send()) {
             assertThat(left.await(TestTimeouts.seconds(60), TimeUnit.SECONDS)).isTrue();
         }

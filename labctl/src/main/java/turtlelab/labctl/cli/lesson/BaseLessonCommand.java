@@ -125,9 +125,13 @@ abstract class BaseLessonCommand implements Callable<Integer> {
         return new ExerciseFinder(session(), false);
     }
 
-    /** Begins a lesson in the learner's language, and shows its first step. */
+    /** Begins a lesson in the learner's language, and shows this step of it. */
     final int begin(
-            RawLesson rawLesson, Optional<Path> origin, LessonTarget target, boolean replace)
+            RawLesson rawLesson,
+            Optional<Path> origin,
+            LessonTarget target,
+            boolean replace,
+            int step)
             throws InterruptedException {
         var lesson = rawLesson.parse(); // reports errors with the author's file names
         var _ =
@@ -137,7 +141,7 @@ abstract class BaseLessonCommand implements Callable<Integer> {
                                         new ToolOffer(session())
                                                 ::offer); // else the start says what is missing
         var runner = new LessonController(context());
-        runner.start(finder().localize(rawLesson), origin, target, replace);
+        runner.start(finder().localize(rawLesson), origin, target, replace, step);
         store().dropNotice();
         printer().show(currentState(runner));
         return ExitCodes.OK;
@@ -157,6 +161,7 @@ abstract class BaseLessonCommand implements Callable<Integer> {
         all.put("hints", state.hints());
         all.put("deadEnd", state.isDeadEnd());
         all.put("commands", state.commands());
+        state.result().ifPresent(it -> all.put("result", it));
         state.question()
                 .ifPresent(
                         it ->

@@ -61,7 +61,7 @@ final class LessonNextCommand extends BaseLessonCommand {
                                         .formatted(next.get().name(), obstacle.get()));
                 return ExitCodes.OK;
             }
-            return begin(next.get(), origin, target, replace.enabled);
+            return begin(next.get(), origin, target, replace.enabled, 1);
         }
         printer()
                 .print(

@@ -24,6 +24,13 @@ record LessonPrinter(CliSession session) {
         }
         line("== " + position(state) + " ==");
         line("");
+        state.result()
+                .filter(_ -> !progress.met())
+                .ifPresent(
+                        it -> {
+                            print(it);
+                            line("");
+                        });
         var parts = LessonMarkdown.splitAfterFirstBlock(state.text());
         print(parts.getFirst());
         state.prediction().filter(_ -> !progress.met()).ifPresent(this::printQuestion);
@@ -78,7 +85,7 @@ record LessonPrinter(CliSession session) {
         print(position(state) + ". Not yet:");
         state.unmet().stream().limit(all ? Long.MAX_VALUE : 1).forEach(it -> print("  ", it));
         if (state.progress().failedInARow() > 2 && !state.isDeadEnd() && !state.isLabMissing()) {
-            print("Stuck? `labctl lesson hint` helps, and `labctl lesson reset` starts over.");
+            print("Stuck? `labctl lesson hint` helps, and `labctl lesson retry` starts over.");
         }
     }
 
@@ -94,6 +101,7 @@ record LessonPrinter(CliSession session) {
         print(
                 position(state)
                         + (state.isRecorded() ? ". Recorded: there is no etcd here." : ". Done."));
+        state.result().ifPresent(this::print);
         state.prediction().ifPresent(this::printAnswer);
         if (state.progress().isFinished()) {
             line("");

@@ -36,6 +36,11 @@ final class LessonSolveCommand extends BaseLessonCommand {
             throw OptionValues.invalid(
                     "this step has no '%s': leave out --variant".formatted(variant));
         }
+        if (before.isDeadEnd() && variant.solves()) {
+            context().showProgress("This step is at a dead end, so it begins again.");
+            runner.retry(before.progress(), before.progress().step(), false);
+            before = stateWithLab(runner);
+        }
         var failures =
                 before.progress().met()
                         ? List.<String>of()
@@ -53,7 +58,7 @@ final class LessonSolveCommand extends BaseLessonCommand {
         Stream.concat(failures.stream(), state.unmet().stream()).forEach(context()::showProgress);
         context()
                 .showProgress(
-                        "The lab is not as the solution expects: `labctl lesson reset` puts it"
+                        "The lab is not as the solution expects: `labctl lesson retry` puts it"
                                 + " right.");
         return ExitCodes.CHECK_FAILED;
     }

@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code labctl lesson start}. */
@@ -17,6 +18,7 @@ import picocli.CommandLine.Parameters;
             "%nExamples:",
             "  labctl lesson start first-cluster",
             "  labctl lesson start 9",
+            "  labctl lesson start earlier-term --step 3",
             "  labctl lesson start backup --engine etcd",
             "  labctl lesson start backup --driver vagrant --replace",
             "  labctl lesson start ./my-lesson",
@@ -24,6 +26,12 @@ import picocli.CommandLine.Parameters;
         })
 final class LessonStartCommand extends BaseLessonCommand {
     @Mixin private final ReplaceOption replace = new ReplaceOption();
+
+    @Option(
+            names = "--step",
+            paramLabel = "N",
+            description = "Begin at this step, after replaying the earlier solutions.")
+    private int step = 1;
 
     @Parameters(
             index = "0",
@@ -47,7 +55,7 @@ final class LessonStartCommand extends BaseLessonCommand {
     int execute() throws InterruptedException {
         var origin = finder().origin(source);
         var rawLesson = finder().select(source, Optional.ofNullable(name)).getFirst();
-        int exit = begin(rawLesson, origin, chosenTarget(), replace.enabled);
+        int exit = begin(rawLesson, origin, chosenTarget(), replace.enabled, step);
         rawLesson
                 .parse()
                 .after()

@@ -17,6 +17,7 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.kube.KubeControlPlane;
 import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.slowmotion.RuleSwitch;
 import turtlelab.labctl.slowmotion.SlowMotionMessages;
 import turtlelab.labctl.teach.lesson.IncidentStore;
 
@@ -74,6 +75,7 @@ public final class StatusCommand implements Callable<Integer> {
         if (watch && terminal.live()) {
             out.print(CLEAR);
         }
+        new RuleSwitch(lab).find().ifPresent(it -> out.println(it.warning() + "\n"));
         StatusPrinter.table(status, terminal).forEach(out::println);
         out.print(StatusPrinter.versions(lab, status) + StatusPrinter.settings(lab, status));
         new KubeControlPlane(lab).status().forEach(out::println);

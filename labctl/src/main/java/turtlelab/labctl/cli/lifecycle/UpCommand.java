@@ -21,6 +21,7 @@ import turtlelab.labctl.cli.support.StatusPrinter;
 import turtlelab.labctl.cli.support.TimeoutOption;
 import turtlelab.labctl.cli.support.ToolOffer;
 import turtlelab.labctl.fault.FaultStore;
+import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.RelayMode;
 import turtlelab.labctl.lab.action.RestoreAction;
@@ -158,6 +159,9 @@ public final class UpCommand implements Callable<Integer> {
         }
         if (!lab.lab().tls() && !lab.endpoint(first).equals(lab.urls(first).client())) {
             return "labctl ctl cluster-health"; // etcdctl would dial the advertised URLs
+        }
+        if (lab.lab().engine() == Engine.ETCD && !lab.lab().tls()) {
+            return "etcdctl --endpoints %s endpoint health".formatted(lab.endpoints());
         }
         return lab.lab().tls()
                 ? String.join("\n  ", ClientVariables.exports(lab, CertSubject.ROOT))

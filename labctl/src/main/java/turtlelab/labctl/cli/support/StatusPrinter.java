@@ -26,6 +26,7 @@ import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.render.SizeFormat;
 import turtlelab.labctl.render.Terminal;
 import turtlelab.labctl.render.TerminalTable;
+import turtlelab.labctl.slowmotion.RuleSwitch;
 
 /** A formatter of a lab's status, as a table or as JSON. */
 public final class StatusPrinter {
@@ -148,6 +149,7 @@ public final class StatusPrinter {
             var json = nodes.addObject();
             fill(json, lab, report, settings.getOrDefault(report.node().name(), Map.of()));
             probe.split().ifPresent(it -> json.put("split", it.cause()));
+            new RuleSwitch(lab).find().ifPresent(it -> json.put("ruleOff", it.toString()));
             if (clockSpeed != ClockSpeed.FULL) {
                 json.put("time", clockSpeed.toString());
             }

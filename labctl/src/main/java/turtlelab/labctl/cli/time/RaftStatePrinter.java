@@ -43,11 +43,29 @@ record RaftStatePrinter(Map<String, RaftStatusReport> nodes) {
         return lines;
     }
 
-    private static String tail(RaftStatusReport.LogTail log) {
-        return log.entries().stream()
-                .filter(it -> it.index() > log.last() - TAIL_ENTRIES)
-                .map(RaftStatePrinter::entry)
-                .collect(Collectors.joining(", "));
+    /**
+     * Equal indexes stand in one column. A log that ends before these columns shows its own end.
+     */
+    private String tail(RaftStatusReport.LogTail log) {
+        long last = nodes.values().stream().mapToLong(it -> it.log().last()).max().orElse(0);
+        long first = (log.last() > last - TAIL_ENTRIES ? last : log.last()) - TAIL_ENTRIES + 1;
+        var line = new StringBuilder();
+        for (var entry : log.entries()) {
+            if (entry.index() >= first) {
+                var text = entry(entry) + (entry.index() < log.last() ? "," : "");
+                line.append(text).append(" ".repeat(width(entry.index()) + 2 - text.length()));
+            }
+        }
+        return line.toString().stripTrailing();
+    }
+
+    private int width(long index) {
+        return nodes.values().stream()
+                .flatMap(it -> it.log().entries().stream())
+                .filter(it -> it.index() == index)
+                .mapToInt(it -> entry(it).length())
+                .max()
+                .orElse(0);
     }
 
     private static String entry(RaftStatusReport.LogLine entry) {

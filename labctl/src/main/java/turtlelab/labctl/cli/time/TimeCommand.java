@@ -27,8 +27,8 @@ import turtlelab.labctl.slowmotion.TimeController;
             "  normal            normal speed",
             "  0.1x              a tenth of it; messages are delayed",
             "  0.01x             a hundredth",
-            "  manual            pause time and hold messages, until ten",
-            "                    minutes after the last step",
+            "  manual            pause time and hold messages; outside a lesson",
+            "                    until ten minutes after the last step",
             "  next              advance to the next event",
             "  deliver [NUMBER]  deliver a held message (default: the oldest)",
             "  drop [NUMBER]     drop a held message",
@@ -53,6 +53,11 @@ public final class TimeCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
+    @Option(
+            names = "--no-delay",
+            description = "Deliver at once, even while a view shows the messages.")
+    private boolean noDelay;
+
     @Parameters(index = "0", arity = "0..1", paramLabel = "ACTION", description = ACTIONS + ".")
     private @Nullable String action;
 
@@ -70,7 +75,7 @@ public final class TimeCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var step = step();
         var lab = options.existing();
-        var control = new TimeController(lab);
+        var control = new TimeController(lab, !noDelay);
         var happened = step.apply(control);
         var printer =
                 new TimePrinter(

@@ -3,12 +3,13 @@ package turtlelab.labctl.cli.time;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import turtlelab.common.base.Json;
 import turtlelab.common.labclock.ClockSpeed;
+import turtlelab.common.labclock.MessageKinds;
 import turtlelab.labctl.fault.relay.MessageEvent;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.TerminalTable;
+import turtlelab.labctl.slowmotion.RuleSwitch;
 import turtlelab.labctl.slowmotion.SlowMotionMessages;
 
 /**
@@ -27,6 +28,7 @@ record TimePrinter(
 
     List<String> lines(int width) {
         var lines = new ArrayList<>(happened);
+        new RuleSwitch(lab).find().ifPresent(it -> lines.addFirst(it.warning()));
         if (happened.isEmpty()) {
             var texts = new SlowMotionMessages(lab);
             lines.add(texts.details(clockSpeed));
@@ -70,10 +72,7 @@ record TimePrinter(
         var lines = new ArrayList<>(rows.subList(0, 1));
         for (int i = 1; i < rows.size(); i++) {
             var row = rows.get(i);
-            var fields =
-                    held.get(i - 1).fields().entrySet().stream()
-                            .map(it -> it.getKey() + "=" + it.getValue())
-                            .collect(Collectors.joining(" "));
+            var fields = describeFields(held.get(i - 1));
             if (fields.isEmpty() || column + fields.length() <= width) {
                 lines.add((row + " ".repeat(Math.max(1, column - row.length())) + fields).strip());
             } else {
@@ -81,6 +80,17 @@ record TimePrinter(
             }
         }
         return lines;
+    }
+
+    /** The name that the Raft paper and the view use, if it is another, and the arguments. */
+    private static String describeFields(MessageEvent message) {
+        var words = new ArrayList<String>();
+        var rpc = MessageKinds.toRpcName(message.kind());
+        if (Character.isUpperCase(rpc.charAt(0))) {
+            words.add(rpc);
+        }
+        message.fields().forEach((name, value) -> words.add(name + "=" + value));
+        return String.join(" ", words);
     }
 
     private static String orDash(long number) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -28,6 +29,7 @@ import turtlelab.labctl.cli.support.OptionValues;
             "%nExamples:",
             "  labctl view",
             "  labctl view --terminal",
+            "  labctl view --export figure8.html",
             "  labctl view --json --for 1m >events.jsonl"
         })
 public final class ViewCommand implements Callable<Integer> {
@@ -63,6 +65,14 @@ public final class ViewCommand implements Callable<Integer> {
     @Option(names = "--for", paramLabel = "DURATION", description = "Exit after this long.")
     private @Nullable String length;
 
+    @Option(
+            names = "--export",
+            paramLabel = "FILE",
+            description =
+                    "Write what a view has recorded of this lab or lesson as one HTML file, and"
+                            + " exit. With --for, record that long first.")
+    private @Nullable Path export;
+
     @Override
     public Integer call() throws InterruptedException {
         if ((terminal || json) && (listen != null || port != null || (terminal && json))) {
@@ -70,6 +80,13 @@ public final class ViewCommand implements Callable<Integer> {
                     "choose one: the page (--listen, --port), --terminal or --json");
         }
         var limit = Optional.ofNullable(length).map(it -> OptionValues.duration("--for", it));
+        if (export != null) {
+            if (terminal || json || listen != null || port != null) {
+                throw OptionValues.invalid("--export shows nothing: combine it only with --for");
+            }
+            new ReplayExporter(options).export(export, limit);
+            return ExitCodes.OK;
+        }
         try (var view = new ViewSession(options, limit)) {
             if (terminal || json) {
                 view.begin();
@@ -137,7 +154,7 @@ public final class ViewCommand implements Callable<Integer> {
     private static ViewServer listen(InetAddress host, int port, ViewSession view) {
         try {
             var where = new InetSocketAddress(host, port);
-            return ViewServer.start(where, view.journal(), view.actions());
+            return ViewServer.start(where, view.journal(), view.actions(), view::recordingFile);
         } catch (IOException e) {
             throw new LabException(
                     LabException.Kind.UNAVAILABLE, String.valueOf(e.getMessage()), e);

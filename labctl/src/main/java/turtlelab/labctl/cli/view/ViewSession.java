@@ -5,13 +5,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import turtlelab.classroom.journal.EventJournal;
 import turtlelab.classroom.journal.EventLogFile;
+import turtlelab.classroom.journal.RunRecording;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.StdStreams;
@@ -21,6 +24,7 @@ import turtlelab.labctl.render.Terminal;
 import turtlelab.labctl.teach.incident.IncidentSource;
 import turtlelab.labctl.teach.lesson.CourseSource;
 import turtlelab.labctl.teach.lesson.LessonSource;
+import turtlelab.labctl.teach.lesson.ProgressStore;
 import turtlelab.labctl.teach.view.LabActionExecutor;
 import turtlelab.labctl.teach.view.source.LabMonitor;
 
@@ -36,6 +40,8 @@ final class ViewSession implements AutoCloseable {
     private final Optional<Deadline> end;
     private final EventJournal journal;
     private final LabActionExecutor actions;
+    private final Supplier<Path> recordingFile;
+    private final RunRecording recording;
     private Optional<LabMonitor> observer = Optional.empty();
     private Optional<LiveLab> lab = Optional.empty();
     private Optional<Long> lastInUse = Optional.empty();
@@ -47,7 +53,15 @@ final class ViewSession implements AutoCloseable {
         end = limit.map(it -> Deadline.in(it, time));
         var wall = InstantSource.system();
         var eventLog = new EventLogFile(options.folder().eventLog());
-        journal = new EventJournal(wall, time, HEARTBEAT, eventLog);
+        var folder = options.folder();
+        recordingFile = () -> ProgressStore.recordingOf(folder);
+        recording = new RunRecording(recordingFile);
+        journal =
+                new EventJournal(
+                        wall,
+                        time,
+                        HEARTBEAT,
+                        eventLog.andThen(it -> recording.add(it, journal().view())));
         journal.restore(eventLog.read(wall.instant()));
         actions = new LabActionExecutor(journal, this::endpoint, this::run);
     }
@@ -69,6 +83,10 @@ final class ViewSession implements AutoCloseable {
 
     LabActionExecutor actions() {
         return actions;
+    }
+
+    Path recordingFile() {
+        return recordingFile.get();
     }
 
     boolean isOver() {
@@ -117,5 +135,6 @@ final class ViewSession implements AutoCloseable {
     @Override
     public void close() {
         observer.ifPresent(LabMonitor::close);
+        recording.close();
     }
 }

@@ -46,8 +46,8 @@ public final class RelayControlClient implements Closeable {
     }
 
     /** As {@link MessageHoldQueue#deliverHeld}. */
-    public boolean deliverHeld(long number) throws IOException {
-        return send(DELIVER + " " + number).done();
+    public boolean deliverHeld(long number, boolean isVisible) throws IOException {
+        return send(DELIVER + " " + number + (isVisible ? "" : " at-once")).done();
     }
 
     /** As {@link MessageHoldQueue#dropHeld}. */

@@ -52,7 +52,7 @@ final class RelayControlHandler implements ControlSocketServer.Handler {
             case RelayControlClient.FAST_FORWARD ->
                     holdQueue.fastForward(nanos(args[1]), Long.parseLong(args[2]));
             case RelayControlClient.DELIVER -> {
-                return holdQueue.deliverHeld(Long.parseLong(args[1]));
+                return holdQueue.deliverHeld(Long.parseLong(args[1]), args.length == 2);
             }
             case RelayControlClient.DROP -> {
                 return holdQueue.dropHeld(Long.parseLong(args[1]));

@@ -100,10 +100,20 @@ public final class MessageHoldQueue {
         }
     }
 
-    /** Delivers a held message, with a delay if there are subscribers; false if there is none. */
-    public synchronized boolean deliverHeld(long number) {
+    /**
+     * Delivers a held message; false if there is none.
+     *
+     * @param isVisible whether it travels long enough for subscribers to follow it
+     */
+    public synchronized boolean deliverHeld(long number, boolean isVisible) {
         var queued = step(number);
-        queued.ifPresent(it -> send(it, observer.hasSubscribers() ? VISIBLE_DELAY : Duration.ZERO));
+        queued.ifPresent(
+                it ->
+                        send(
+                                it,
+                                isVisible && observer.hasSubscribers()
+                                        ? VISIBLE_DELAY
+                                        : Duration.ZERO));
         return queued.isPresent();
     }
 

@@ -29,7 +29,7 @@ record BackgroundClients(ProgressStore store) {
                                         LabException.refused(
                                                 MAX_CLIENTS
                                                         + " commands run in the background: `labctl"
-                                                        + " lesson reset` ends them"));
+                                                        + " lesson retry` ends them"));
         Files.createDirectories(home(number));
         client(number).launch(List.of(), command);
         return number;
@@ -53,6 +53,10 @@ record BackgroundClients(ProgressStore store) {
                 }
             }
         }
+    }
+
+    long countRunning() {
+        return all().stream().filter(it -> it.process().isPresent()).count();
     }
 
     List<DetachedProcess> all() {

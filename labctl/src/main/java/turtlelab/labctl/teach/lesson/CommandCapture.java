@@ -20,6 +20,8 @@ import turtlelab.labctl.lab.CommandLog;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
+import turtlelab.labctl.slowmotion.MoveLog;
+import turtlelab.labctl.slowmotion.RuleSwitch;
 
 /** A capture of one command run during a lesson, which it adds to the lesson's history. */
 public final class CommandCapture {
@@ -75,6 +77,10 @@ public final class CommandCapture {
             if (progress.isPresent()) {
                 new ObservationRecorder(store, lab, store.draft().parse()).flush();
             }
+            if (new MoveLog(folder.moves()).isEnabled()) {
+                new MoveRecorder(lab.get().orElseThrow())
+                        .record(args, environment.getOrDefault("ETCDCTL_ENDPOINTS", ""));
+            }
             if (progress.isPresent() && LessonServices.mayBeNeededBy(args.getFirst())) {
                 new LessonServices(folder)
                         .start(store.draft().parse().startOf(progress.get().step()));
@@ -92,8 +98,12 @@ public final class CommandCapture {
     /** Records the finished command. A failure here does not change its exit code. */
     public void end(int exit, Supplier<Optional<LiveLab>> lab) {
         try {
+            if (args.getFirst().matches("start|restart|up|fault")) {
+                lab.get().map(RuleSwitch::new).ifPresent(RuleSwitch::restore);
+            }
             var runs = store.progress().filter(it -> !it.isFinished());
-            if (runs.isPresent()) {
+            // A setup takes dozens of steps in time, and nothing grades them.
+            if (runs.isPresent() && (runs.get().hasBegun() || !args.getFirst().equals("time"))) {
                 record(store.draft().parse(), exit, lab);
             }
             if (args.contains("down") && !folder.isRecorded()) {

@@ -2,6 +2,7 @@ package turtlelab.labctl.teach.lesson;
 
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -10,10 +11,12 @@ import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.lesson.LessonSetup;
 import turtlelab.classroom.lesson.check.CheckKeyword;
+import turtlelab.classroom.lesson.check.DeadEndForecast;
 import turtlelab.classroom.lesson.check.LessonObservation;
 import turtlelab.classroom.lesson.check.LessonPlaceholders;
 import turtlelab.classroom.lesson.check.ObservedLab;
 import turtlelab.classroom.lesson.check.RecordedCommand;
+import turtlelab.classroom.lesson.check.SafetyChecker;
 import turtlelab.classroom.lesson.check.StepCondition;
 import turtlelab.classroom.lesson.check.StepHistory;
 import turtlelab.labctl.fault.FaultStore;
@@ -27,10 +30,13 @@ public final class LessonChecker {
     /** The key under which a lab stores the name of the lesson that created it. */
     static final String OWNER_KEY = "lesson";
 
+    /** The key under which a lab stores where its rule has stopped the repeated moves. */
+    static final String RULE_EFFECT_KEY = "rule-effect";
+
     static final String NOT_READY =
-            "The lab of this step is not ready. If it is not being created: `labctl lesson reset`.";
+            "The lab of this step is not ready. If it is not being created: `labctl lesson retry`.";
     static final String GONE =
-            "The lab of this lesson is gone. `labctl lesson reset` begins the lesson again.";
+            "The lab of this lesson is gone. `labctl lesson retry` brings it back.";
 
     private final LabFolder folder;
     private final ProgressStore store;
@@ -81,17 +87,62 @@ public final class LessonChecker {
             var last = history.isEmpty() ? ObservedLab.NOTHING : history.getLast().scene();
             var unmet = progress.met() ? List.<String>of() : List.of(NOT_READY);
             return new LessonSession(
-                    lesson, progress, names(lesson, last, history), isRecorded, unmet);
+                    lesson,
+                    progress,
+                    names(lesson, last, history),
+                    isRecorded,
+                    unmet,
+                    findResult(lesson, progress, history));
         }
         var timeline = timeline(lesson, progress);
         if (isRecorded) {
-            return new LessonSession(lesson, progress, timeline.placeholders(), true, List.of());
+            return new LessonSession(
+                    lesson, progress, timeline.placeholders(), true, List.of(), Optional.empty());
         }
         boolean isGone =
                 lessonSetup.size() > 0
                         && !folder.saved(OWNER_KEY).equals(Optional.of(lesson.name()));
         var unmet = isGone ? List.of(GONE) : timeline.unmet(conditions(lesson, progress.step()));
-        return new LessonSession(lesson, progress, timeline.placeholders(), false, unmet);
+        return new LessonSession(
+                lesson,
+                progress,
+                timeline.placeholders(),
+                false,
+                unmet,
+                findResult(lesson, progress, timeline.observations()));
+    }
+
+    private Optional<String> findResult(
+            Lesson lesson, LessonProgress progress, List<LessonObservation> history) {
+        var step = lesson.step(progress.step());
+        if (step.repeatsMoves()) {
+            return folder.saved(RULE_EFFECT_KEY).filter(_ -> progress.hasBegun());
+        }
+        var checker = new SafetyChecker(observedIn(progress, history));
+        return step.clauses()
+                .flatMap(it -> it.get(CheckKeyword.VIOLATED).stream())
+                .flatMap(it -> checker.findViolation(it).stream())
+                .findFirst()
+                .map("Violated! "::concat);
+    }
+
+    /** The page's actions that would make the step a dead end, each with the reason. */
+    Map<String, String> forecastDeadEnds(LessonSession session) {
+        var observed =
+                session.unmet().isEmpty() || session.isDeadEnd()
+                        ? List.<LessonObservation>of()
+                        : observedIn(session.progress(), store.history().read());
+        return observed.isEmpty()
+                ? Map.of()
+                : new DeadEndForecast(
+                                new StepHistory(observed, session.placeholders()),
+                                conditions(session.lesson(), session.progress().step()))
+                        .findAll();
+    }
+
+    private static List<LessonObservation> observedIn(
+            LessonProgress progress, List<LessonObservation> history) {
+        return history.stream().filter(it -> it.at() >= progress.here().began()).toList();
     }
 
     /** The conditions of a step that apply to the lab's engine. */
@@ -118,7 +169,7 @@ public final class LessonChecker {
         if (history.isEmpty() || !history.getLast().scene().equals(state.unmeasured())) {
             store.history().add(LessonObservation.of(at, state.unmeasured()));
         }
-        var since = history.stream().filter(it -> it.at() >= progress.here().began());
+        var since = observedIn(progress, history).stream();
         var observations =
                 Stream.concat(since, Stream.of(LessonObservation.of(at, state))).toList();
         return new StepHistory(observations, names(lesson, state, history));

@@ -6,19 +6,26 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.lesson.LessonStep;
 import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.common.base.Deadline;
+import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.fault.MachineReset;
 import turtlelab.labctl.lab.CommandLog;
 import turtlelab.labctl.lab.action.UpAction;
 import turtlelab.labctl.render.ProgressReporter;
+import turtlelab.labctl.slowmotion.Move;
+import turtlelab.labctl.slowmotion.MoveLog;
+import turtlelab.labctl.slowmotion.TimeController;
 
-/** A controller for the lesson operations that change the lab: start, next, solve and stop. */
+/**
+ * A controller for the lesson operations that change the lab: start, retry, next, solve and stop.
+ */
 public final class LessonController {
     private final LessonHost host;
     private final ProgressStore store;
@@ -39,24 +46,68 @@ public final class LessonController {
      *
      * @param rawLesson with one text only
      * @param replace whether to replace a lab that may hold user data
+     * @param step where to begin; the solutions of earlier steps are replayed
      */
     public void start(
-            RawLesson rawLesson, Optional<Path> origin, LessonTarget target, boolean replace)
+            RawLesson rawLesson,
+            Optional<Path> origin,
+            LessonTarget target,
+            boolean replace,
+            int step)
             throws InterruptedException {
         var lesson = rawLesson.parse();
+        int steps = lesson.steps().size();
+        if (step < 1 || step > steps) {
+            throw LabException.invalid(
+                    "%s has no step %d: use 1 to %d".formatted(lesson.name(), step, steps));
+        }
         checkStart(lesson, target, replace);
         var first =
-                LessonProgress.begin(
-                        lesson.name(), lesson.minutes(), lesson.steps().size(), FaultStore.now());
+                LessonProgress.begin(lesson.name(), lesson.minutes(), steps, FaultStore.now())
+                        .before(lesson.firstToReplay(step));
         store.begin(rawLesson, origin, target, first);
         new CommandLog(host.folder(), CommandCapture.READER).enable();
+        removeLab();
+        FileTree.remove(store.recording());
         createLab(lesson, first);
         beginStep(lesson, first);
+        for (int earlier = first.step(); earlier < step; earlier++) {
+            replayStep();
+        }
+    }
+
+    private void replayStep() throws InterruptedException {
+        var session = checker.check().orElseThrow();
+        host.showProgress(
+                "Replaying step %d, %s …"
+                        .formatted(session.progress().step(), session.step().name()));
+        var problems =
+                session.progress().met()
+                        ? List.<String>of()
+                        : solve(session, LessonStep.Variant.SOLVE, _ -> {});
+        var solved = checker.check().orElseThrow();
+        if (!solved.progress().met()) {
+            var why =
+                    Stream.concat(problems.stream(), solved.unmet().stream())
+                            .findFirst()
+                            .orElse("");
+            throw LabException.unavailable(
+                    "the solution of step %d did not work, so the lesson stays there: %s"
+                            .formatted(solved.progress().step(), why));
+        }
+        next(solved, true);
     }
 
     /** Restarts the current lesson. */
     public void reset(boolean replace) throws InterruptedException {
-        start(store.draft(), store.origin(), store.target(), replace);
+        start(store.draft(), store.origin(), store.target(), replace, 1);
+    }
+
+    /** Begins a step of the current lesson with a new lab, and keeps the learner's hints. */
+    public void retry(LessonProgress earlier, int step, boolean replace)
+            throws InterruptedException {
+        start(store.draft(), store.origin(), store.target(), replace, step);
+        store.progress().ifPresent(now -> store.change(now, it -> it.continuing(earlier)));
     }
 
     /** Advances to the next step, which must exist. */
@@ -66,11 +117,28 @@ public final class LessonController {
         if (createsLab) {
             checkStart(lesson, store.target(), replace);
         }
+        var moves = readMoves();
         var next = store.change(session.progress(), LessonProgress::next);
         if (createsLab) {
+            removeLab();
             createLab(lesson, next);
         }
+        if (lesson.step(next.step()).repeatsMoves()) {
+            var runner = new LessonLineRunner(host, checker, lesson, _ -> {}, true);
+            var effect =
+                    new MoveRepeater(host.existingLab().orElseThrow(), runner, next).repeat(moves);
+            host.folder().save(LessonChecker.RULE_EFFECT_KEY, effect);
+        }
         beginStep(lesson, next);
+    }
+
+    /** The moves of the challenge in this lab, with its final state; none for another lab. */
+    private List<Move> readMoves() throws InterruptedException {
+        var lab = host.existingLab().filter(it -> it.faultDaemon().isRunning());
+        if (lab.isPresent()) {
+            new TimeController(lab.get()).recordMove(Move.Kind.END, List.of());
+        }
+        return new MoveLog(host.folder().moves()).read();
     }
 
     /** A line may fail, since the learner may have skipped a step or done its work. */
@@ -144,6 +212,7 @@ public final class LessonController {
         new LessonServices(host.folder()).stop();
         new CommandLog(host.folder(), CommandCapture.READER).disable();
         store.clear();
+        FileTree.remove(store.recording());
     }
 
     /** Throws if the lesson cannot run, or data might be lost without consent. Changes nothing. */
@@ -172,14 +241,17 @@ public final class LessonController {
         }
     }
 
-    private void createLab(Lesson lesson, LessonProgress progress) throws InterruptedException {
-        var lessonSetup = lesson.startOf(progress.step());
+    private void removeLab() throws InterruptedException {
         if (store.target().onMachines()) {
             new MachineReset(host.machines().orElseThrow(), ProgressReporter.silent()).run();
         } else {
             down();
         }
         new LessonServices(host.folder()).stop();
+    }
+
+    private void createLab(Lesson lesson, LessonProgress progress) throws InterruptedException {
+        var lessonSetup = lesson.startOf(progress.step());
         if (checker.canCreate(lessonSetup)) {
             host.showProgress("Setting up the lab of this lesson …");
             new LessonLabBuilder(

@@ -13,6 +13,7 @@ import turtlelab.classroom.lesson.check.CheckKeyword;
 import turtlelab.classroom.lesson.check.LessonPlaceholders;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.InParallel;
+import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.machine.MachineDriver;
@@ -26,6 +27,10 @@ import turtlelab.labctl.lab.preflight.LabPreflight;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.setting.LabSettings;
+import turtlelab.labctl.slowmotion.MoveLog;
+import turtlelab.labctl.slowmotion.RuleSwitch;
+import turtlelab.labctl.slowmotion.SlowMotionMessages;
+import turtlelab.labctl.slowmotion.TimeController;
 
 /**
  * A builder of a lesson's start state. Its nodes are existing machines, or local processes whose
@@ -33,6 +38,8 @@ import turtlelab.labctl.setting.LabSettings;
  */
 record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress progress) {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration BOOTSTRAP_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration BOOTSTRAP_POLL = Duration.ofMillis(50);
 
     /** Slow machines need their own timeouts in an incident too. */
     private static final List<String> MACHINE_SETTINGS =
@@ -45,16 +52,57 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
         if (lessonSetup.size() > 0) {
             var lab = host.live(lab(lessonSetup));
             provision(lab, lessonSetup);
-            if (lessonSetup.nodes() > 0) {
-                new LabProvider(lab, ProgressReporter.silent(), TIMEOUT)
-                        .start(lab.lab().nodes().subList(0, lessonSetup.nodes()));
-            }
+            start(lab, lessonSetup);
             putKeys(lab, lessonSetup.keys());
             if (lessonSetup.leader().isPresent()) {
                 transferLeadership(lessonSetup.leader().get());
             }
         }
         runLines(lessonSetup.then());
+        if (lessonSetup.ruleOff().isPresent()) {
+            var lab = host.existingLab().orElseThrow(() -> failed("'rule-off' needs nodes"));
+            new RuleSwitch(lab).turnOff(lessonSetup.ruleOff().get());
+            new MoveLog(lab.folder().moves()).enable();
+        }
+    }
+
+    /** Where it can, it decides the first election, so that every run has the same terms. */
+    private void start(LiveLab lab, LessonSetup setup) throws InterruptedException {
+        if (setup.ruleOff().isPresent()) {
+            new RuleSwitch(lab).prepare();
+        }
+        var nodes = lab.lab().nodes().subList(0, setup.nodes());
+        boolean hasClock =
+                !runner.lesson().isIncident()
+                        && new SlowMotionMessages(lab).unsupportedReason().isEmpty();
+        var leader = setup.leader().filter(_ -> hasClock && setup.nodes() > setup.size() / 2);
+        if (hasClock) {
+            lab.faultDaemon()
+                    .startWithoutPauseLimit(leader.isPresent() ? ClockSpeed.HAND : ClockSpeed.FULL);
+        }
+        var provider = new LabProvider(lab, ProgressReporter.silent(), TIMEOUT);
+        if (leader.isPresent()) {
+            provider.start(nodes);
+            new TimeController(lab).electFirst(leader.get(), LessonLineRunner.TIMEOUT);
+        }
+        if (!nodes.isEmpty()) {
+            provider.start(nodes);
+        }
+        if (leader.isPresent() && setup.waiting().isEmpty()) {
+            var _ =
+                    Deadline.in(BOOTSTRAP_TIMEOUT, host.time())
+                            .await(BOOTSTRAP_POLL, () -> isBootstrapped(lab, leader.get()));
+        }
+    }
+
+    /**
+     * Whether the cluster has written its own entries, which would otherwise shift later indexes.
+     */
+    private static boolean isBootstrapped(LiveLab lab, String leader) {
+        var report = new TimeController(lab).nodes().get(leader);
+        return report != null
+                && report.names().size() == lab.lab().nodes().size()
+                && report.log().entries().stream().anyMatch(it -> it.kind().equals("version"));
     }
 
     private Lab lab(LessonSetup lessonSetup) {
@@ -229,7 +277,7 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
         var message =
                 runner.lesson().isIncident()
                         ? "the incident cannot be set up, since %s%nSee `labctl doctor`, and retry."
-                        : "the lesson's lab is not ready, since %s%n`labctl lesson reset` tries"
+                        : "the lesson's lab is not ready, since %s%n`labctl lesson retry` tries"
                                 + " again.";
         return LabException.unavailable(message.formatted(why));
     }

@@ -2,6 +2,7 @@ package turtlelab.labctl.teach.lesson;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -81,6 +82,10 @@ record LessonLineRunner(
             }
             case LessonLine.Background(var template) -> {
                 var run = expand(template, progress);
+                var lab = host.existingLab();
+                if (lab.isPresent()) {
+                    new MoveRecorder(lab.get()).record(run.args(), "");
+                }
                 print("$ " + typed(run) + " &");
                 print(
                         "[%d] runs in the background; later commands show its output."
@@ -132,7 +137,11 @@ record LessonLineRunner(
 
     private Optional<String> run(LessonLine.Run run) throws InterruptedException, IOException {
         print("$ " + typed(run));
-        var result = commands().run(run.args(), run.input());
+        var args = new ArrayList<>(run.args());
+        if (isScript && String.join(" ", args).startsWith("time deliver")) {
+            args.add("--no-delay");
+        }
+        var result = commands().run(args, run.input());
         for (int i = 1; i < MAX_ATTEMPTS && result.exit() != 0 && isRepeatable(run); i++) {
             host.time().pause(RETRY_PAUSE);
             result = commands().run(run.args(), run.input());

@@ -81,7 +81,12 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
                 && !lesson.needs().contains(LessonRequirement.LOCAL)
                 && !lesson.uses("time")
                 && lesson.setups()
-                        .allMatch(it -> it.size() > 0 && it.serve().isEmpty() && !it.needsEtcd());
+                        .allMatch(
+                                it ->
+                                        it.size() > 0
+                                                && it.serve().isEmpty()
+                                                && !it.needsEtcd()
+                                                && it.ruleOff().isEmpty());
     }
 
     private boolean isMet(LessonRequirement need) {

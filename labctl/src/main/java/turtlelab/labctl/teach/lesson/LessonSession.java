@@ -18,19 +18,21 @@ import turtlelab.classroom.lesson.format.LessonLineParser;
  *
  * @param isRecorded whether this step is read-only, because it needs etcd and none is installed
  * @param unmet the sentences of its unmet conditions
+ * @param result what a challenge has shown: a violation, or where the rule stopped the moves
  */
 public record LessonSession(
         Lesson lesson,
         LessonProgress progress,
         LessonPlaceholders placeholders,
         boolean isRecorded,
-        List<String> unmet) {
+        List<String> unmet,
+        Optional<String> result) {
 
     public LessonStep step() {
         return lesson.step(progress.step());
     }
 
-    /** Whether nothing can be done before a reset. */
+    /** Whether nothing can be done before a retry. */
     public boolean isLabMissing() {
         return unmet.contains(LessonChecker.GONE) || unmet.contains(LessonChecker.NOT_READY);
     }
@@ -66,7 +68,7 @@ public record LessonSession(
                                         it.choices().stream().map(placeholders::expand).toList()));
     }
 
-    /** Whether the learner did something that only a reset undoes. */
+    /** Whether the learner did something that only a retry undoes. */
     public boolean isDeadEnd() {
         return unmet.stream().anyMatch(it -> it.endsWith(StepHistory.DEAD_END));
     }
@@ -94,6 +96,6 @@ public record LessonSession(
     }
 
     LessonSession with(LessonProgress other) {
-        return new LessonSession(lesson, other, placeholders, isRecorded, unmet);
+        return new LessonSession(lesson, other, placeholders, isRecorded, unmet, result);
     }
 }

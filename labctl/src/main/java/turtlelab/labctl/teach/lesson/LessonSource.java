@@ -14,6 +14,7 @@ import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.LabEventSource;
 import turtlelab.classroom.lesson.LessonStep.LiveQuestion;
 import turtlelab.classroom.lesson.MarkdownHtml;
+import turtlelab.classroom.lesson.StepTools;
 import turtlelab.classroom.lesson.format.InvalidLessonException;
 import turtlelab.common.base.Clock;
 import turtlelab.drivers.exec.LabException;
@@ -87,14 +88,25 @@ public final class LessonSource implements LabEventSource {
                 Optional.of(controls));
     }
 
-    private static LabEvent.StepControls controls(LessonSession session) {
+    private LabEvent.StepControls controls(LessonSession session) {
         var question = session.question();
+        var progress = session.progress();
+        boolean wasChecked =
+                progress.failedInARow() > 0 || progress.here().told() || session.isLabMissing();
+        var guide =
+                new LabEvent.StepGuide(
+                        StepTools.of(session.lesson(), progress.step()),
+                        checker.forecastDeadEnds(session),
+                        wasChecked,
+                        session.isDeadEnd(),
+                        session.result());
         return new LabEvent.StepControls(
                 session.progress().began(),
                 session.commands(),
                 question.map(LiveQuestion::ask),
                 question.map(LiveQuestion::choices).orElse(List.of()),
-                session.lesson().uses("incident"));
+                session.lesson().uses("incident"),
+                Optional.of(guide));
     }
 
     private static Optional<Map<String, String>> html(Stream<String> texts) {

@@ -42,7 +42,7 @@ public record LessonVerifier(
     public Optional<String> findDefect(Lesson lesson, List<String> startArgs) {
         try {
             expect("it does not start", "start", startArgs);
-            solveSteps(lesson, lesson.steps().size());
+            solveSteps(lesson);
             expect("it cannot be reset", "reset", List.of());
             var _ = isRed("after a reset the first step");
             if (lesson.steps().stream()
@@ -58,8 +58,8 @@ public record LessonVerifier(
         }
     }
 
-    private void solveSteps(Lesson lesson, int count) throws DefectException {
-        for (int number = 1; number <= count; number++) {
+    private void solveSteps(Lesson lesson) throws DefectException {
+        for (int number = 1; number <= lesson.steps().size(); number++) {
             advanceTo(number);
             var name = lesson.step(number).name();
             if (isRed("step '%s'".formatted(name))) {
@@ -92,10 +92,11 @@ public record LessonVerifier(
                     step.name()
                             + " rejects its wrong attempt: "
                             + feedback.at("/unmet/0").asText());
-            if (feedback.path("deadEnd").asBoolean()) {
-                expect("it cannot be reset", "reset", List.of());
-                solveSteps(lesson, number - 1);
-                advanceTo(number);
+            // In a challenge any move may spoil the goal.
+            if (feedback.path("deadEnd").asBoolean()
+                    || lesson.startOf(number).ruleOff().isPresent()) {
+                expect("the step cannot be retried", "retry", List.of());
+                var _ = isRed("after a retry, step '%s'".formatted(step.name()));
             } else if (has(step, Variant.UNDO)) {
                 run(step.name(), Variant.UNDO);
                 var _ = isRed("after its undo, step '%s'".formatted(step.name()));
@@ -129,6 +130,10 @@ public record LessonVerifier(
     /** Requires the check to fail; returns false for a recorded step. */
     private boolean isRed(String what) throws DefectException {
         var result = check();
+        var effect = Json.read(result.output()).path("result").asText();
+        if (!effect.isEmpty() && !effect.startsWith(MoveRepeater.STOPPED) && result.exit() == RED) {
+            throw new DefectException("the rule does not stop the solution: " + effect);
+        }
         if (result.exit() == GREEN && Json.read(result.output()).path("recorded").asBoolean()) {
             return false;
         }
@@ -149,7 +154,7 @@ public record LessonVerifier(
         var result =
                 labctl.apply(
                         Stream.concat(Stream.of("lesson", subcommand), more.stream()).toList());
-        if (!subcommand.equals("check") && !subcommand.equals("reset")) {
+        if (!subcommand.matches("check|reset|retry")) {
             result.output().lines().forEach(output);
         }
         if (result.exit() != GREEN) {

@@ -178,6 +178,17 @@ public final class ProgressStore {
         return new LessonHistory(path.resolve("history.jsonl"));
     }
 
+    /** What the view has recorded of the lesson, across its labs. */
+    Path recording() {
+        return path.resolve("recording.jsonl");
+    }
+
+    /** Where the view records: with the lesson while one runs, else with the lab. */
+    public static Path recordingOf(LabFolder folder) {
+        var store = new ProgressStore(folder);
+        return Files.exists(store.path.resolve(PROGRESS)) ? store.recording() : folder.recording();
+    }
+
     /** For files that solutions write. */
     Path scratch() {
         return path.resolve("scratch");

@@ -16,7 +16,12 @@ import turtlelab.labctl.slowmotion.TimeController;
 /** A collector of the {@link LabFact}s about Raft and slow motion, for a lesson that needs them. */
 record RaftFactCollector(LiveLab lab, Lesson lesson) {
     private static final List<CheckKeyword> KEYWORDS =
-            List.of(CheckKeyword.TIME, CheckKeyword.ROLE, CheckKeyword.ENTRY, CheckKeyword.HELD);
+            List.of(
+                    CheckKeyword.TIME,
+                    CheckKeyword.ROLE,
+                    CheckKeyword.ENTRY,
+                    CheckKeyword.HELD,
+                    CheckKeyword.VIOLATED);
 
     void addTo(Map<String, String> facts) throws InterruptedException {
         if (KEYWORDS.stream().noneMatch(lesson::checks) && !lesson.uses("time")) {
@@ -44,6 +49,11 @@ record RaftFactCollector(LiveLab lab, Lesson lesson) {
         facts.put(LabFact.COMMIT_INDEX.key(node), String.valueOf(report.log().commit()));
         var keys = lesson.values(CheckKeyword.ENTRY);
         for (var entry : report.log().entries()) {
+            if (lesson.checks(CheckKeyword.VIOLATED)) {
+                facts.put(
+                        LabFact.ENTRY.key(node, String.valueOf(entry.index())),
+                        entry.term() + " " + entry.key());
+            }
             if (keys.contains(entry.key())) {
                 facts.put(
                         LabFact.ENTRY_INDEX.key(node, entry.key()), String.valueOf(entry.index()));

@@ -8,6 +8,7 @@ import turtlelab.classroom.action.LabAction;
 import turtlelab.classroom.state.LabViewState;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.labctl.lab.Engine;
 
 /** A translator from page actions to labctl command lines. */
 record ActionCommands(LabViewState view, Function<String, String> endpoints) {
@@ -32,8 +33,8 @@ record ActionCommands(LabViewState view, Function<String, String> endpoints) {
             case PARTITION -> partition(List.of(params.getFirst().split(",", -1)));
             case DROP_INBOUND -> line("fault add isolate", node(params, 0), "--one-way", "in");
             case DROP_OUTBOUND -> line("fault add isolate", node(params, 0), "--one-way", "out");
-            case DISK_SLOW -> line("fault add disk-slow", node(params, 0), FSYNC_LATENCY);
-            case DISK_FULL -> line("fault add disk-full", node(params, 0));
+            case DISK_SLOW -> line("fault add disk-slow", turtled(params), FSYNC_LATENCY);
+            case DISK_FULL -> line("fault add disk-full", turtled(params));
             case HEAL -> line("fault heal", params.getFirst());
             case HEAL_ALL -> line("fault heal --all");
             case ADD -> line("add");
@@ -51,6 +52,9 @@ record ActionCommands(LabViewState view, Function<String, String> endpoints) {
             case TIME_NEXT -> line("time next");
             case LET_GO -> line("time deliver", params.getFirst());
             case LOSE -> line("time drop", params.getFirst());
+            case DELIVER_ALL -> line("time deliver --all");
+            case DROP_ALL -> line("time drop --all");
+            case LESSON_RETRY -> line("lesson retry --step", params.getFirst());
             case LESSON_START -> line("lesson start", params.getFirst());
             case LESSON_START_ETCD -> line("lesson start --engine etcd", params.getFirst());
             case LESSON_RUN -> line("lesson run", params.getFirst());
@@ -99,6 +103,13 @@ record ActionCommands(LabViewState view, Function<String, String> endpoints) {
             throw LabException.invalid("the lab has no node " + name);
         }
         return name;
+    }
+
+    private String turtled(List<String> params) {
+        if (view.engine().equals(Engine.ETCD.id())) {
+            throw LabException.invalid("only turtled has disk faults, and this lab runs etcd");
+        }
+        return node(params, 0);
     }
 
     private String id(List<String> params) {

@@ -1,6 +1,7 @@
 package turtlelab.labctl.teach.view;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 import turtlelab.classroom.action.LabAction;
@@ -22,6 +23,7 @@ record ActionPreview(LabViewState view) {
             " catches up and becomes leader in a new term. Writes wait.";
     private static final String RESET =
             "The lesson begins again at step 1, with a new lab. The keys of this one are lost.";
+    private static final String DEAD_END = "This ends the step: you would have to retry it. ";
     private static final String GIVE_UP =
             "The incident ends and its cause is shown. Unless it is repaired, it scores 0.";
 
@@ -29,6 +31,21 @@ record ActionPreview(LabViewState view) {
     record Prediction(boolean safe, String sentence, List<String> without) {}
 
     Prediction of(LabAction action) {
+        var verb = action.verb().name().toLowerCase(Locale.ROOT);
+        var subject = action.words().isEmpty() ? "" : action.words().getLast();
+        var effect = ofCluster(action);
+        return view.findWarning(verb)
+                .or(() -> view.findWarning(verb + " " + subject))
+                .map(
+                        _ ->
+                                new Prediction(
+                                        false,
+                                        (DEAD_END + effect.sentence()).strip(),
+                                        effect.without()))
+                .orElse(effect);
+    }
+
+    private Prediction ofCluster(LabAction action) {
         var args = action.words();
         var name = args.isEmpty() ? "" : args.getFirst();
         return switch (action.verb()) {
@@ -53,6 +70,11 @@ record ActionPreview(LabViewState view) {
             case GET ->
                     requesting("The read returns once a majority has confirmed the leader.", name);
             case LESSON_SOLVE -> harmless("The commands that solve this step are run for you.");
+            case LESSON_RETRY ->
+                    harmless(
+                            "Step "
+                                    + name
+                                    + " begins with a new lab, after the earlier solutions.");
             case LESSON_RESET -> new Prediction(false, RESET, List.of());
             default -> harmless("");
         };

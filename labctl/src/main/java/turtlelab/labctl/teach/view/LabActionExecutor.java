@@ -142,7 +142,7 @@ public final class LabActionExecutor implements ActionExecutor {
     private static Optional<String> overrideFlag(List<String> args) {
         return switch (subcommand(args)) {
             case "fault add", "fault heal" -> Optional.of("--force");
-            case "lesson start", "lesson next", "lesson reset", "incident start" ->
+            case "lesson start", "lesson next", "lesson reset", "lesson retry", "incident start" ->
                     Optional.of("--replace");
             default -> Optional.empty();
         };

@@ -121,7 +121,7 @@ class LessonCommandIT {
         done("kill turtle3");
         done("down");
         assertThat(folder.resolve(".lab")).doesNotExist();
-        assertThat(labctl("lesson check").out()).contains("is gone", "labctl lesson reset");
+        assertThat(labctl("lesson check").out()).contains("is gone", "labctl lesson retry");
         done("lesson reset");
         assertThat(labctl("lesson check").out()).contains("Kill it.");
         done("lesson stop");

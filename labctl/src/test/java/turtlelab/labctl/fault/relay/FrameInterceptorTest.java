@@ -176,9 +176,9 @@ class FrameInterceptorTest {
         set(ClockSpeed.HAND);
         send(MAGIC, message(APPEND, 1), message(APPEND, 2), PING, message(APPEND, 3));
         awaitArrived(MAGIC, PING);
-        assertThat(holdQueue.dropHeld(2) && holdQueue.deliverHeld(3)).isTrue();
+        assertThat(holdQueue.dropHeld(2) && holdQueue.deliverHeld(3, true)).isTrue();
         awaitArrived(MAGIC, PING, message(APPEND, 3));
-        assertThat(holdQueue.deliverHeld(2) || holdQueue.dropHeld(3)).isFalse();
+        assertThat(holdQueue.deliverHeld(2, true) || holdQueue.dropHeld(3)).isFalse();
         assertThat(holdQueue.state().held()).extracting(MessageEvent::index).containsExactly(2L);
     }
 

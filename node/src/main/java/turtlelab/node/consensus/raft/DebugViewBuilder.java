@@ -12,7 +12,14 @@ record DebugViewBuilder(RaftState state, RoleHandler role) {
         long first = Math.max(state.log.start().index(), last - entries) + 1;
         var tail = state.log.slice(first, last, Long.MAX_VALUE);
         boolean syncing = state.unstable.persisted() < last || !state.voteIsOnDisk();
-        return new RaftDebugView(status, state.vote(), timer(), tail, peers(), syncing);
+        return new RaftDebugView(
+                status,
+                state.vote(),
+                timer(),
+                tail,
+                peers(),
+                syncing,
+                role instanceof Leader leader && leader.isConfirmingRead());
     }
 
     private List<RaftDebugView.PeerIndexes> peers() {

@@ -64,6 +64,10 @@ final class Leader implements RoleHandler {
         return Math.min(ticksToHeartbeat, ticksToCheck);
     }
 
+    boolean isConfirmingRead() {
+        return reads.roundOpen();
+    }
+
     boolean isAnyCatchingUp() {
         return replication.isAnyCatchingUp();
     }

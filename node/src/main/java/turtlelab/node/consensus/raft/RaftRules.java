@@ -13,8 +13,8 @@ import turtlelab.node.consensus.raft.log.LogWindow;
 
 /**
  * The safety rules of Raft, one per method, so that they are in one place and the simulator's
- * mutation tests can override each one. Production always uses {@link #STRICT}. Section numbers
- * refer to Ongaro's thesis.
+ * mutation tests and a lab's challenges can override them. Other nodes use {@link #STRICT}. Section
+ * numbers refer to Ongaro's thesis.
  */
 public class RaftRules {
     public static final RaftRules STRICT = new RaftRules();

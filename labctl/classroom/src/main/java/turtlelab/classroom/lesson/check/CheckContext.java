@@ -6,7 +6,7 @@ import java.util.List;
  * What the test of a clause sees.
  *
  * @param clauses it and those beside it
- * @param history ends with the observation under test; only the texts use earlier ones
+ * @param history ends with the observation under test
  * @param base the lab when the step began
  */
 record CheckContext(

@@ -49,6 +49,7 @@ public enum CheckKeyword {
     REVISION(state(ClauseSyntax.AMOUNT, StoreChecks::testRevision)),
     COMPACTED(ExpiryChecks.COMPACTED),
     V2_TTL(ExpiryChecks.V2_TTL),
+    DEFRAGMENTED(MetricCheck.DEFRAGMENTED),
     RESTARTED(state(ClauseSyntax.AMOUNT, ClusterChecks::testRestarted)),
     CUT_LINKS(state(ClauseSyntax.AMOUNT, ClusterChecks::testCutLinks)),
     SLOW_DISKS(state(ClauseSyntax.AMOUNT, ClusterChecks::testSlowDisks)),
@@ -73,6 +74,14 @@ public enum CheckKeyword {
     COMMITTED(
             state(ClauseSyntax.AMOUNT, (it, value) -> it.raft().committed(value)).beside("entry")),
     HELD(state(ClauseSyntax.MESSAGE_KIND, (it, value) -> it.raft().held(value))),
+    VIOLATED(
+            state(
+                    ClauseSyntax.PROPERTY,
+                    (it, value) ->
+                            CheckResult.of(
+                                    new SafetyChecker(it.history())
+                                            .findViolation(value)
+                                            .isPresent()))),
     LOGGED(event(ClauseSyntax.TEXT, EventChecks::testLogged).beside("node")),
     ANSWERED(event(ClauseSyntax.TEXT, EventChecks::testAnswered)),
     REQUEST(event(ClauseSyntax.REQUEST, EventChecks::testRequest)),

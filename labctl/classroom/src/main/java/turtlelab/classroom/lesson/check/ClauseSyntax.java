@@ -16,7 +16,9 @@ enum ClauseSyntax {
     LEADER(
             "(not )?turtle[0-9]+|none|any|same|other",
             "a node, `not NODE`, `any`, `none`, `same` or `other`"),
-    ENDPOINT("(not )?(turtle[0-9]+|leader)", "a node or `leader`, or `not` and one of these"),
+    ENDPOINT(
+            "(not )?(turtle[0-9]+|leader|writer)",
+            "a node, `leader` or `writer`, or `not` and one of these"),
     NODE("turtle[0-9]+", "a node, such as turtle1"),
     NODE_STATE(
             "(not )?(running|stopped|paused|healthy|member|voter|learner|new|isolated|cut-in|slow)",
@@ -42,6 +44,9 @@ enum ClauseSyntax {
     MESSAGE_KIND(
             "(not )?(" + String.join("|", MessageKinds.ALL) + ")",
             "a kind of message, such as vote or append, or `not` and one"),
+    PROPERTY(
+            "election-safety|state-machine-safety|linearizability",
+            "`election-safety`, `state-machine-safety` or `linearizability`"),
     OUTCOME("ok|not ok", "`ok` or `not ok`"),
     BOOLEAN("true|false", "`true` or `false`"),
     EQUAL("equal", "`equal`"),

@@ -13,13 +13,13 @@ public record Clauses(Map<CheckKeyword, String> values) {
     }
 
     /**
-     * Whether all clauses hold for the observation.
+     * Whether all clauses hold for the last of these observations.
      *
      * @param base the lab when the step began, which {@code higher} and {@code new} compare with
      */
     public boolean hold(
-            LessonObservation observation, ObservedLab base, LessonPlaceholders placeholders) {
-        var context = new CheckContext(this, List.of(observation), base, placeholders);
+            List<LessonObservation> history, ObservedLab base, LessonPlaceholders placeholders) {
+        var context = new CheckContext(this, history, base, placeholders);
         return values.keySet().stream().allMatch(it -> context.test(it).holds());
     }
 

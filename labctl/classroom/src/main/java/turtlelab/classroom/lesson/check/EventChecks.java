@@ -1,5 +1,7 @@
 package turtlelab.classroom.lesson.check;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.BiPredicate;
 
 /** The checks of requests, commands, answers and log lines. */
@@ -31,8 +33,25 @@ final class EventChecks {
                         .flatMap(it -> it.call().answer().stream())
                         .findFirst();
         return new CheckResult(
-                context.command().answer().filter(right::equalsIgnoreCase).isPresent(),
+                context.command()
+                        .answer()
+                        .filter(it -> means(context.lab(), it, right))
+                        .isPresent(),
                 latest.map(it -> "you answered " + CheckResult.quote(it)).orElse("no answer yet"));
+    }
+
+    /** etcdctl shows a member by its ID and its endpoint, so these stand for its name. */
+    private static boolean means(ObservedLab lab, String answer, String right) {
+        var spellings = new ArrayList<>(List.of(right));
+        lab.member(right).ifPresent(it -> spellings.add(it.id()));
+        lab.node(right)
+                .ifPresent(
+                        it ->
+                                spellings.addAll(
+                                        List.of(
+                                                it.client(),
+                                                it.client().replaceFirst(".*//", ""))));
+        return spellings.stream().anyMatch(answer::equalsIgnoreCase);
     }
 
     static CheckResult testRequest(CheckContext context, String kind) {
@@ -90,8 +109,20 @@ final class EventChecks {
     static boolean wasAt(CheckContext context, String value) {
         var node = context.command().at() + context.request().node(); // at most one is set
         return !node.isEmpty()
-                && ClauseSyntax.orNot(
-                        value,
-                        who -> node.equals(who.equals("leader") ? context.lab().leader() : who));
+                && ClauseSyntax.orNot(value, who -> node.equals(resolve(context, who)));
+    }
+
+    private static String resolve(CheckContext context, String who) {
+        return switch (who) {
+            case "leader" -> context.lab().leader();
+            case "writer" ->
+                    context.history().reversed().stream()
+                            .map(LessonObservation::request)
+                            .filter(it -> it.is("write") && it.ok())
+                            .map(ServedRequest::node)
+                            .findFirst()
+                            .orElse("");
+            default -> who;
+        };
     }
 }

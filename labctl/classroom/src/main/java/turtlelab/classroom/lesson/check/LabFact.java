@@ -59,6 +59,8 @@ public enum LabFact {
     COMMIT_INDEX("commit-index"),
     /** By node and key: the index of the latest log entry for the key. */
     ENTRY_INDEX("entry-index"),
+    /** By node and index: the term and the key of an entry near the end of its log. */
+    ENTRY("entry"),
     /** By sender: the kinds of its held messages, separated by spaces. */
     HELD("held"),
     INCIDENT("incident"),

@@ -16,6 +16,12 @@ final class MetricCheck {
                     .measuredBy(MetricCheck::measure)
                     .beside("amount");
 
+    /** Nodes that count a defragmentation, or have restarted, as an offline one requires. */
+    static final CheckDefinition DEFRAGMENTED =
+            CheckDefinition.state(ClauseSyntax.AMOUNT, MetricCheck::testDefragmented)
+                    .measuredBy((lab, _) -> measure(lab, _ -> List.of(MetricCheck.DEFRAGS)));
+
+    private static final String DEFRAGS = "etcd_disk_backend_defrag_duration_seconds_count";
     private static final Pattern SELECTOR = Pattern.compile("(\\w+)(?:\\{(\\w+)=\"(.*)\"})?");
 
     private MetricCheck() {}
@@ -66,5 +72,28 @@ final class MetricCheck {
                         + selector
                         + "` at "
                         + CheckResult.list(each.stream().map(CheckResult::observed).toList()));
+    }
+
+    private static CheckResult testDefragmented(CheckContext context, String amount) {
+        var lab = context.lab();
+        var names =
+                lab.names(
+                        node ->
+                                lab.fact(LabFact.METRIC, node.name(), DEFRAGS)
+                                        .filter(
+                                                count ->
+                                                        !count.equals("0")
+                                                                || !lab.fact(
+                                                                                LabFact.PID,
+                                                                                node.name())
+                                                                        .equals(
+                                                                                context.base()
+                                                                                        .fact(
+                                                                                                LabFact
+                                                                                                        .PID,
+                                                                                                node
+                                                                                                        .name())))
+                                        .isPresent());
+        return CheckResult.ofCount("defragmented", names, amount);
     }
 }

@@ -28,7 +28,7 @@ public record StateCapture(Source source, String subject, String node, Clauses w
                 .filter(
                         it ->
                                 when.hold(
-                                        it,
+                                        List.of(it),
                                         history.getFirst().scene(),
                                         new LessonPlaceholders(it.scene(), Map.of())))
                 .flatMap(it -> in(it.scene()).stream())

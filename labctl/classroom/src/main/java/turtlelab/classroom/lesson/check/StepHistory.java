@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 public record StepHistory(List<LessonObservation> observations, LessonPlaceholders placeholders) {
     /** The end of the message of a violated {@code never} condition. */
     public static final String DEAD_END =
-            "This step cannot be completed any more: `labctl lesson reset` starts over.";
+            "This step cannot be completed any more: `labctl lesson retry` begins it again.";
 
     /** Returns the feedback for the unmet conditions, in order; for a dead end, only that. */
     public List<String> unmet(List<StepCondition> conditions) {
@@ -76,7 +76,7 @@ public record StepHistory(List<LessonObservation> observations, LessonPlaceholde
     private int first(Clauses clauses, int from) {
         var base = observations.getFirst().scene();
         return IntStream.range(from, observations.size())
-                .filter(i -> clauses.hold(observations.get(i), base, placeholders))
+                .filter(i -> clauses.hold(observations.subList(0, i + 1), base, placeholders))
                 .findFirst()
                 .orElse(observations.size());
     }

@@ -141,7 +141,8 @@ final class IncidentParser {
                 Optional.empty(),
                 check,
                 List.of(),
-                Map.of(LessonStep.Variant.SOLVE, solution));
+                Map.of(LessonStep.Variant.SOLVE, solution),
+                false);
     }
 
     private static String paragraph(LessonText text, String heading) {

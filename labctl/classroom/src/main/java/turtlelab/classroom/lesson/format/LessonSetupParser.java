@@ -4,9 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import turtlelab.classroom.lesson.LabOperation;
 import turtlelab.classroom.lesson.LessonLine;
 import turtlelab.classroom.lesson.LessonSetup;
+import turtlelab.common.labcontrol.SafetyRule;
 
 /** A parser for the {@code start} section of a lesson. */
 final class LessonSetupParser {
@@ -24,7 +26,8 @@ final class LessonSetupParser {
                     "then",
                     "tls",
                     "settings",
-                    "fill");
+                    "fill",
+                    "rule-off");
 
     private LessonSetupParser() {}
 
@@ -34,6 +37,7 @@ final class LessonSetupParser {
         if (nodes == 0 && yaml.get("keys").isPresent()) {
             throw yaml.get("keys").error("keys need a cluster: add 'nodes: 3'");
         }
+        var rule = yaml.get("rule-off").map(LessonSetupParser::rule);
         var then = new ArrayList<LessonLine>();
         if (yaml.get("fill").isPresent()) {
             then.add(new LessonLine.Operation(LabOperation.FILL, yaml.get("fill").text(), 1));
@@ -43,8 +47,14 @@ final class LessonSetupParser {
                 yaml.get("serve").items().stream().map(LessonLineParser::service).toList(),
                 LessonLineParser.all(yaml.get("first")),
                 yaml.get("engine")
-                        .map(it -> it.oneOf("engine", List.of("turtled", "etcd")))
-                        .orElse(""),
+                        .map(
+                                it ->
+                                        it.oneOf(
+                                                "engine",
+                                                rule.isPresent()
+                                                        ? List.of("turtled")
+                                                        : List.of("turtled", "etcd")))
+                        .orElse(rule.isPresent() ? "turtled" : ""),
                 choice(yaml, "relay", List.of("peers", "all", "none")),
                 choice(yaml, "tls", List.of("false", "true")).equals("true"),
                 settings(yaml.get("settings")),
@@ -52,7 +62,13 @@ final class LessonSetupParser {
                 waiting(yaml.get("waiting"), nodes),
                 yaml.get("keys").texts(),
                 yaml.get("leader").map(it -> it.oneOf("running node", names(nodes))),
-                then);
+                then,
+                rule);
+    }
+
+    private static SafetyRule rule(LessonYaml yaml) {
+        var names = Stream.of(SafetyRule.values()).map(String::valueOf).toList();
+        return SafetyRule.parse(yaml.oneOf("rule", names)).orElseThrow();
     }
 
     /** The first one is the default. */

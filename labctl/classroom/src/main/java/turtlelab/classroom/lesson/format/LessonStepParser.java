@@ -1,8 +1,11 @@
 package turtlelab.classroom.lesson.format;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import turtlelab.classroom.lesson.LessonSetup;
 import turtlelab.classroom.lesson.LessonStep;
 import turtlelab.classroom.lesson.check.CheckKeyword;
 
@@ -20,11 +23,33 @@ final class LessonStepParser {
                     "solve",
                     "alternative",
                     "wrong",
-                    "undo");
+                    "undo",
+                    "repeat-moves");
 
     private LessonStepParser() {}
 
-    static LessonStep read(LessonYaml yaml, LessonText lessonText) {
+    /** Reads all steps of a lesson that begins with this lab. */
+    static List<LessonStep> all(List<LessonYaml> items, LessonText text, LessonSetup first) {
+        var steps = new ArrayList<LessonStep>();
+        var setup = first;
+        for (var yaml : items) {
+            var step = read(yaml, text, setup);
+            if (step.repeatsMoves() && (steps.isEmpty() || setup.ruleOff().isEmpty())) {
+                throw yaml.get("repeat-moves")
+                        .error("it must follow a step whose lab has 'rule-off'");
+            }
+            steps.add(step);
+            setup = step.start().orElse(setup);
+        }
+        return List.copyOf(steps);
+    }
+
+    private static LessonStep read(LessonYaml yaml, LessonText lessonText, LessonSetup before) {
+        boolean repeats =
+                yaml.get("repeat-moves").map(it -> it.oneOf("value", List.of("true"))).isPresent();
+        if (repeats && yaml.get("start").isPresent()) {
+            throw yaml.get("start").error("'repeat-moves' brings its own lab: remove 'start'");
+        }
         var name = yaml.get("name").text();
         var _ = yaml.get("solve").nonEmptyItems();
         var check =
@@ -39,7 +64,9 @@ final class LessonStepParser {
                 name,
                 lessonText.of(name).orElseThrow(),
                 lessonText.of(name + LessonText.RECORDED),
-                yaml.get("start").map(LessonSetupParser::read),
+                repeats
+                        ? Optional.of(before.withAllRules())
+                        : yaml.get("start").map(LessonSetupParser::read),
                 LessonLineParser.all(yaml.get("before")),
                 yaml.get("predict").map(LessonStepParser::prediction),
                 yaml.get("question").map(LessonStepParser::question),
@@ -49,7 +76,8 @@ final class LessonStepParser {
                         .collect(
                                 Collectors.toMap(
                                         it -> it,
-                                        it -> LessonLineParser.all(yaml.get(it.toString())))));
+                                        it -> LessonLineParser.all(yaml.get(it.toString())))),
+                repeats);
     }
 
     private static LessonStep.Question prediction(LessonYaml yaml) {

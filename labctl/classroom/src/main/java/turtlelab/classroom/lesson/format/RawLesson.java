@@ -65,6 +65,7 @@ public record RawLesson(String folder, String location, Map<String, String> file
         var steps = root.get("steps").nonEmptyItems();
         var names = names(steps);
         var lessonText = readTexts(names, root);
+        var setup = LessonSetupParser.read(root.get("start"));
 
         return new Lesson(
                 name(),
@@ -74,9 +75,9 @@ public record RawLesson(String folder, String location, Map<String, String> file
                 root.get("goal").text(),
                 root.get("minutes").number(1, MAX_MINUTES),
                 root.get("after").map(LessonYaml::text).map(RawLesson::withoutNumber),
-                LessonSetupParser.read(root.get("start")),
+                setup,
                 CaptureParser.all(root.get("learn")),
-                steps.stream().map(step -> LessonStepParser.read(step, lessonText)).toList(),
+                LessonStepParser.all(steps, lessonText, setup),
                 root.get("why").text(),
                 false);
     }

@@ -29,31 +29,30 @@ export class Pond {
   /** @type {Turtle[]} */
   #turtles = [];
   #changed = changes();
-  #messages;
+  #messages = new Messages();
   #choice;
 
   /** @param {Scene["choice"]} choice */
   constructor(choice) {
     this.#choice = choice;
-    this.#messages = new Messages((number) => (choice.message = number));
     this.#root.append(this.#links, this.#nodes, this.#messages.root);
   }
 
   /** @param {Scene} scene */
   draw(scene) {
     const { state, time, journal, choice, live } = scene;
-    const { lab, health, roles, members, faults, clusters } = state;
-    if (this.#changed(lab, health, roles, members, faults, clusters, choice.turtle, choice.trial)) {
-      this.#drawStill(scene);
-    }
+    const { lab, health, roles, members, faults, clusters, sent } = state;
+    const still = [lab, health, roles, members, faults, clusters, sent];
+    if (this.#changed(...still, choice.turtle, choice.trial)) this.#drawStill(scene);
     const moving = !(REDUCED_MOTION.matches && state.clock.rate === 1 && live);
     for (const { name, role } of this.#turtles) {
       const waits = role && role.role !== "leader" && role.role !== "learner";
       const left = timerLeft(state, name, moving ? time : -Infinity);
       this.#shapes.get(name)?.drawTimer(waits ? left : undefined);
     }
-    const walkers = moving ? walking(journal, live ? time - BATCH_DELAY : time) : [];
-    this.#messages.draw([...walkers, ...waiting(state)], this.#places, choice.message);
+    const walkers = moving && (live || !scene.isStage)
+      ? walking(journal, live ? time - BATCH_DELAY : time) : [];
+    this.#messages.draw([...walkers, ...waiting(state)], this.#places);
   }
 
   /** @param {Scene} scene */

@@ -1,11 +1,11 @@
 // @ts-check
 // The logs as a table. Appended, committed and applied are outline, filled and underlined.
 
-/** @import { Progress } from "../model/events.js" */
+/** @import { Entry, Progress } from "../model/events.js" */
 /** @import { Scene } from "../scene.js" */
 /** @import { Cell, Strip } from "../model/log-tails.js" */
 import { byId, element, write } from "../../web/text.js";
-import { COLUMNS, leaderProgress, strips } from "../model/log-tails.js";
+import { leaderProgress, strips } from "../model/log-tails.js";
 import { changes, tint } from "./primitives.js";
 
 const STAGES = {
@@ -30,18 +30,19 @@ export class Logs {
   #changed = changes();
 
   /** @param {Scene} scene */
-  draw({ state }) {
+  draw({ state, isStage }) {
     const { lab, logs, health, members, clusters } = state;
     const progress = leaderProgress(state);
     const peers = JSON.stringify(progress?.peers);
-    if (!this.#changed(lab, logs, health, members, clusters, peers)) return;
-    const { indexes, rows, copies, voters, needed } = strips(state);
+    if (!this.#changed(lab, logs, health, members, clusters, peers, isStage)) return;
+    const { indexes, rows, copies, voters, needed } = strips(state, isStage);
+    byId("logs").classList.toggle("many", rows.length > 3);
     const count = (/** @type {number} */ many) =>
       element("td", { class: many >= needed ? "enough" : "" }, many > 0 ? String(many) : "");
     const columns = [...indexes.map(column), ...progressColumns(progress)];
     byId("logs").replaceChildren(
       element("thead", {}, element("tr", {}, heading("col", "index"), ...columns)),
-      element("tbody", {}, ...rows.map((strip) => row(strip, progress))),
+      element("tbody", {}, ...rows.map((strip) => row(strip, indexes.length, progress))),
       element("tfoot", {}, element("tr", {}, heading("row", "replicas"), ...copies.map(count))),
     );
     const quorum = voters > 0 ? `; quorum is ${needed} of ${voters}` : "";
@@ -77,26 +78,44 @@ function progressColumns(progress) {
 
 /**
  * @param {Strip} strip
+ * @param {number} width
  * @param {Progress | undefined} progress
  */
-function row({ name, cells, instead }, progress) {
+function row({ name, cells, instead, stale }, width, progress) {
   const peer = progress?.peers.find((each) => each.name === name);
   const known = (peer ? [peer.matchIndex, peer.nextIndex] : []).map((index) =>
     element("td", { class: "progress", title: index }, short(index)));
   const rest = instead
-    ? [element("td", { colspan: COLUMNS }, element("span", { class: "instead" }, instead))]
+    ? [element("td", { colspan: width }, element("span", { class: "instead" }, instead))]
     : cells.map(cell);
-  return element("tr", {}, heading("row", name), ...rest, ...known);
+  const title = heading("row", name);
+  if (!stale) return element("tr", {}, title, ...rest, ...known);
+  title.append(element("small", {}, ` ${stale}`));
+  return element("tr", { class: "stale", title: "The last known log" }, title, ...rest, ...known);
+}
+
+/** @param {Entry} entry */
+export function entryName({ kind, key }) {
+  return key || (kind === "empty" ? "no-op" : INTERNAL.has(kind) ? "setup" : kind);
 }
 
 /** @param {Cell} cell */
-function cell({ index, stage, entry }) {
+function cell({ index, stage, entry, lost, diverged }) {
   const kind = entry && (INTERNAL.get(entry.kind) ?? entry.kind);
   const what = entry ? `term ${entry.term}, ${kind} ${entry.key ?? ""}`.trim() : "";
-  const words = [what, STAGES[stage]].filter(Boolean).join(", ");
+  const history = lost && `replaces ${entryName(lost)} of term ${lost.term}`;
+  const words = [what, STAGES[stage], diverged && "differs from another committed entry", history]
+    .filter(Boolean).join(", ");
   const sign = stage === "untold" ? "?" : String(entry?.term ?? "");
   const box = element("span", { class: `entry ${stage}`, "aria-hidden": "true" }, sign);
   box.classList.toggle("internal", INTERNAL.has(entry?.kind ?? ""));
+  box.classList.toggle("diverged", diverged === true);
+  if (entry) box.append(element("bdi", { class: "key" }, entryName(entry)));
   const spoken = element("span", { class: "spoken" }, words);
-  return element("td", { title: `${index}: ${words}` }, tint(box, entry?.term), spoken);
+  const made = element("td", { title: `${index}: ${words}` }, tint(box, entry?.term), spoken);
+  if (lost) {
+    const struck = `${lost.term} ${entryName(lost)}`;
+    made.append(element("s", { class: "overwritten", "aria-hidden": "true" }, struck));
+  }
+  return made;
 }

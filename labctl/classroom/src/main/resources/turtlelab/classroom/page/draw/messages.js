@@ -34,7 +34,7 @@ const RPC_NAMES = new Map([
 ]);
 
 /** @param {string} kind such as `vote-granted`, which is shown as `RequestVote granted` */
-function displayName(kind) {
+export function displayName(kind) {
   const [rpc, result] = kind.split(/-(?=granted|accepted|refused|answer)/);
   const name = RPC_NAMES.get(rpc) ?? rpc;
   return result ? `${name} ${result === "answer" ? "response" : result}` : name;
@@ -44,19 +44,12 @@ export class Messages {
   root = shape("g", { "aria-hidden": "true" });
   /** @type {Map<string, SVGElement>} */
   #drawn = new Map();
-  #pick;
-
-  /** @param {(number: number) => void} pick called when a held message is clicked */
-  constructor(pick) {
-    this.#pick = pick;
-  }
 
   /**
    * @param {Flight[]} flights
    * @param {Map<string, Point>} places
-   * @param {number | undefined} picked
    */
-  draw(flights, places, picked) {
+  draw(flights, places) {
     const before = this.#drawn;
     this.#drawn = new Map();
     for (const flight of flights) {
@@ -66,7 +59,6 @@ export class Messages {
       before.delete(flight.key);
       this.#drawn.set(flight.key, drawn);
       set(drawn, { transform: translate(along(from, to, flight.way, 10)) });
-      drawn.classList.toggle("picked", flight.fate === "held" && flight.message?.number === picked);
     }
     before.forEach((gone) => gone.remove());
   }
@@ -84,7 +76,6 @@ export class Messages {
         ? shape("circle", { r: fate === "held" ? Math.max(radius, 8) : radius })
         : shape("rect", { x: -width / 2, y: -11, width, height: 22, rx: 6 }),
       shape("text", { y: 4.5 }, text));
-    if (message && fate === "held") drawn.onclick = () => this.#pick(message.number);
     return tint(drawn, term);
   }
 }

@@ -78,6 +78,7 @@ export class TurtleShape {
     write(this.#word, turtle.word);
     const note = remark(turtle, troubled ? trouble : "");
     set(this.#note, { class: classes("note", (doomed || note === trouble) && "trouble") });
+    this.#note.classList.toggle("tally", note !== "" && note === turtle.tally);
     write(this.#note, doomed ? "would be unavailable" : shorten(note, crowded ? 18 : 26));
     this.#turn += ((((gaze - this.#turn) % 360) + 540) % 360) - 180; // the shorter way round
     this.#body.style.rotate = `${this.#turn}deg`;
@@ -97,8 +98,8 @@ export class TurtleShape {
  * @param {Turtle} turtle
  * @param {string} trouble
  */
-function remark({ role, word, vote, reason }, trouble) {
-  const all = [role?.role === "candidate" ? vote : "", trouble, vote, reason];
+function remark({ role, word, vote, tally, reason }, trouble) {
+  const all = [role?.role === "candidate" ? tally || vote : "", trouble, vote, reason];
   return all.find((words) => words && !words.includes(word)) ?? "";
 }
 

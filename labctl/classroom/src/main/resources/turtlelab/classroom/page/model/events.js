@@ -2,7 +2,8 @@
 // The events of turtlelab.classroom.event.LabEvent as JSON; see its Javadoc.
 
 /**
- * @typedef {{type: "lab", engine: string, driver: string, nodes: string[]}} Lab
+ * @typedef {{type: "lab", engine: string, driver: string, nodes: string[],
+ *   warning?: string}} Lab
  * @typedef {"healthy" | "unhealthy" | "paused" | "stopped" | "unknown"} Condition
  * @typedef {{type: "node", name: string, condition: Condition, reason?: string}} Health
  * @typedef {"follower" | "asking" | "candidate" | "leader" | "learner"} Office
@@ -39,7 +40,9 @@
  *   steps: number, text?: string, prediction?: Prediction, unmet?: string, hints?: string[],
  *   why?: string, notice?: string, html?: Record<string, string>, controls?: StepControls}} Lesson
  * @typedef {{began: number, commands: string[], question?: string, choices: string[],
- *   usesIncident: boolean}} StepControls
+ *   usesIncident: boolean, guide?: StepGuide}} StepControls
+ * @typedef {{tools: string[], warnings: Record<string, string>, wasChecked: boolean,
+ *   deadEnd: boolean, result?: string}} StepGuide
  * @typedef {{name: string, title: string, track: string, minutes: number}} CourseItem
  * @typedef {{type: "course", lessons: CourseItem[], incidents: CourseItem[],
  *   finished: string[]}} Course

@@ -21,8 +21,14 @@ export class Journal {
   /** @type {{time: number, state: State} | undefined} */
   #asked;
 
+  #keepsAll;
   latest = NOTHING;
   chronicle = new Chronicle();
+
+  /** A live journal forgets old events and earlier labs; that of a replay keeps all. */
+  constructor({ keepsAll = false } = {}) {
+    this.#keepsAll = keepsAll;
+  }
 
   /**
    * @param {Seen[]} events
@@ -30,6 +36,7 @@ export class Journal {
    */
   add(events, now) {
     for (const event of events) this.#append({ ...event, at: Math.max(event.at, this.#end) });
+    if (this.#keepsAll) return;
     while (this.#chunks.length > MAX_CHUNKS || this.#opening(1) < now - KEPT_MILLIS) {
       this.#chunks.shift();
     }
@@ -70,6 +77,13 @@ export class Journal {
 
   /** @param {Seen} event */
   #append(event) {
+    const isNewLab = event.type === "lab" && event.nodes.length > 0
+      && this.latest.lab?.nodes.length === 0;
+    if (isNewLab && !this.#keepsAll) {
+      this.#chunks = [];
+      this.#asked = undefined;
+      this.chronicle = new Chronicle();
+    }
     const open = this.#chunks.at(-1);
     if (open && open.events.length < CHUNK_EVENTS) open.events.push(event);
     else this.#chunks.push({ before: this.latest, events: [event] });

@@ -5,30 +5,43 @@
 /** @import { State } from "./state.js" */
 import { turtles } from "./turtles.js";
 
-export const COLUMNS = 10;
+const COLUMNS = 10;
+const STAGE_COLUMNS = 4;
+
+/** The kinds of entries that a new cluster writes for itself. */
+const BOOTSTRAP = new Set(["name", "version"]);
 
 /**
  * @typedef {"missing" | "written" | "doomed" | "committed" | "applied" | "untold"} Stage
  *   `doomed` conflicts with a committed entry; `untold` is not reported by the node
- * @typedef {{index: number, stage: Stage, entry?: Entry}} Cell
- * @typedef {{name: string, cells: Cell[], instead?: string}} Strip
+ * @typedef {{index: number, stage: Stage, entry?: Entry, lost?: Entry, diverged?: boolean}} Cell
+ * @typedef {{name: string, cells: Cell[], instead?: string, stale?: string}} Strip
+ *   `stale` says why the log is only the last one seen
  */
 
-/** @param {State} state */
-export function strips(state) {
+/**
+ * @param {State} state
+ * @param {boolean} isStage whether it has few columns, which leave out the bootstrap
+ */
+export function strips(state, isStage = false) {
   const all = turtles(state).map((turtle) => ({
     ...turtle,
-    log: turtle.heard && !turtle.foreign ? state.logs.get(turtle.name) : undefined,
+    log: turtle.foreign ? undefined : state.logs.get(turtle.name),
   }));
   const logs = all.flatMap(({ log }) => log ?? []);
-  const first = Math.max(1, Math.max(0, ...logs.map(end)) + 2 - COLUMNS);
-  const indexes = Array.from({ length: COLUMNS }, (_, column) => first + column);
+  const first = firstIndex(logs, isStage);
+  const length = isStage ? STAGE_COLUMNS : COLUMNS;
+  const indexes = Array.from({ length }, (_, column) => first + column);
   /** @type {Strip[]} */
   const rows = all.map(({ name, log, heard, word, foreign }) => {
     if (foreign) return { name, cells: [], instead: "in another cluster" };
     if (!log) return { name, cells: [], instead: heard ? "unknown" : `unknown: ${word}` };
-    if (end(log) < first - 1) return { name, cells: [], instead: `far behind, at ${end(log)}` };
-    return { name, cells: indexes.map((index) => cell(log, index, logs)) };
+    const stale = heard ? undefined : word;
+    if (end(log) < first - 1) return { name, stale, cells: [], instead: `behind, at ${end(log)}` };
+    const lostAt = (/** @type {number} */ index) =>
+      state.overwritten.get(name)?.find((it) => it.index === index);
+    const cells = indexes.map((index) => ({ ...cell(log, index, logs), lost: lostAt(index) }));
+    return { name, stale, cells };
   });
   const voters = new Set(state.members.filter((each) => !each.learner).map(({ name }) => name));
   const voting = rows.filter(({ name }) => voters.has(name));
@@ -46,6 +59,17 @@ export function leaderProgress(state) {
     .sort((one, other) => other.term - one.term)
     .at(0);
   return leader && state.progress.get(leader.name);
+}
+
+/**
+ * @param {Log[]} logs
+ * @param {boolean} isStage
+ */
+function firstIndex(logs, isStage) {
+  const last = Math.max(0, ...logs.map(end));
+  if (!isStage) return Math.max(1, last + 2 - COLUMNS);
+  const own = logs.flatMap(({ entries = [] }) => entries.filter(({ kind }) => BOOTSTRAP.has(kind)));
+  return Math.max(1, last + 1 - STAGE_COLUMNS, ...own.map(({ index }) => index));
 }
 
 /** @param {Log} log */
@@ -70,11 +94,11 @@ function entryAt(log, index) {
 function cell(log, index, all) {
   if (index > end(log)) return { index, stage: log.last === undefined ? "untold" : "missing" };
   const entry = entryAt(log, index);
-  if (index <= log.applied) return { index, entry, stage: "applied" };
-  if (index <= log.commit) return { index, entry, stage: "committed" };
   const settled = all.filter(({ commit }) => commit >= index).map((it) => entryAt(it, index));
-  const doomed = entry && settled.some((other) => other && other.term !== entry.term);
-  return { index, entry, stage: doomed ? "doomed" : "written" };
+  const conflicts = entry && settled.some((other) => other && other.term !== entry.term);
+  if (index > log.commit) return { index, entry, stage: conflicts ? "doomed" : "written" };
+  const stage = index <= log.applied ? "applied" : "committed";
+  return { index, entry, stage, diverged: conflicts };
 }
 
 /**

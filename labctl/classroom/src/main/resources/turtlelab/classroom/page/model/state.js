@@ -8,6 +8,8 @@ const ENTRIES_KEPT = 64;
 const KEYS_KEPT = 50;
 const SAMPLES_KEPT = 60;
 const HELD_KEPT = 200;
+const SENT_KEPT = 40;
+const ANNOUNCED = new Set(["commit", "election", "node", "fault", "members"]);
 
 /**
  * @typedef {object} State
@@ -19,6 +21,10 @@ const HELD_KEPT = 200;
  * @property {Events.Member[]} members
  * @property {Events.Fault[]} faults
  * @property {Events.Message[]} held the oldest first
+ * @property {Events.Message[]} sent those delivered or dropped in slow motion, in that order
+ * @property {Map<string, Events.Entry[]>} overwritten what each log has lost to a conflict
+ * @property {string} alert the latest overwrite in this step
+ * @property {Events.Moment[]} news the latest first
  * @property {(Events.Key | Events.Unlisted)[]} changes the latest first
  * @property {Events.Clock} clock
  * @property {string} caption
@@ -43,6 +49,10 @@ export const NOTHING = {
   members: [],
   faults: [],
   held: [],
+  sent: [],
+  overwritten: new Map(),
+  alert: "",
+  news: [],
   changes: [],
   clock: { type: "clock", rate: 1, changeable: false },
   caption: "",
@@ -59,7 +69,12 @@ export function fold(state, event) {
     case "node": return { ...state, health: new Map(state.health).set(event.name, event) };
     case "role": return { ...state, roles: new Map(state.roles).set(event.name, event) };
     case "patience": return { ...state, patience: new Map(state.patience).set(event.name, event) };
-    case "log": return { ...state, logs: withLog(state.logs, event) };
+    case "log":
+      return { ...state, logs: withLog(state.logs, event), overwritten: withLost(state, event) };
+    case "moment":
+      if (event.topic === "overwrite") return { ...state, alert: event.text };
+      return ANNOUNCED.has(event.topic) ? { ...state, news: [event, ...state.news].slice(0, 2) }
+        : state;
     case "members": return { ...state, members: event.members ?? [], cluster: event.cluster };
     case "cluster":
       return { ...state, clusters: new Map(state.clusters).set(event.name, event.id) };
@@ -74,7 +89,8 @@ export function fold(state, event) {
     case "unlisted": return { ...state, changes: [event, ...state.changes].slice(0, KEYS_KEPT) };
     case "clock": return withClock(state, event, event.at);
     case "caption": return { ...state, caption: event.text };
-    case "lesson": return { ...state, lesson: event };
+    case "lesson":
+      return { ...state, lesson: event, ...(event.step !== state.lesson?.step && { alert: "" }) };
     case "course": return { ...state, course: event };
     case "pager": return { ...state, incident: event.incident };
     default: return state;
@@ -137,11 +153,31 @@ function withLog(logs, event) {
 }
 
 /**
+ * A conflicting entry is deleted with all that follow it.
+ * @param {State} state
+ * @param {Events.Log} event
+ */
+function withLost({ logs, overwritten }, { name, entries = [] }) {
+  const old = logs.get(name)?.entries ?? [];
+  const conflict = entries.find(({ index, term }) =>
+    old.some((it) => it.index === index && it.term !== term));
+  if (!conflict) return overwritten;
+  return new Map(overwritten).set(name, old.filter(({ index }) => index >= conflict.index));
+}
+
+/**
  * @param {State} state
  * @param {Events.Message} message
  */
 function withMessage(state, message) {
-  const others = state.held.filter((held) => held.number !== message.number);
-  if (message.fate === "held") return { ...state, held: [...others, message].slice(-HELD_KEPT) };
-  return others.length === state.held.length ? state : { ...state, held: others };
+  const { rate } = state.clock;
+  const isOther = (/** @type {Events.Message} */ it) => it.number !== message.number;
+  if (message.fate === "held") {
+    const held = [...state.held.filter(isOther), message].slice(-HELD_KEPT);
+    return { ...state, held, sent: state.sent.filter(isOther) };
+  }
+  const isRoutine = rate === 1 || (rate > 0 && message.kind.startsWith("heartbeat"));
+  if (isRoutine && state.held.every(isOther)) return state;
+  const sent = [...state.sent.filter(isOther), message].slice(-SENT_KEPT);
+  return { ...state, held: state.held.filter(isOther), sent };
 }

@@ -33,7 +33,8 @@ export class Chronicle {
    */
   note(event, state) {
     if (event.type === "moment") this.moments.push(event);
-    if (event.type === "moment" || event.type === "caption") this.stops.push(event.at);
+    const isStep = event.type === "message" && state.clock.rate === 0;
+    if (isStep || event.type === "moment" || event.type === "caption") this.stops.push(event.at);
     if (SHAPING.has(event.type)) this.#goOnWith(stretches(state), event.at);
   }
 

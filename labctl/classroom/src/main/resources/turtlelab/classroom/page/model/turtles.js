@@ -14,6 +14,7 @@
  * @property {boolean} learner
  * @property {string} word its role, or why that is not known
  * @property {string} vote
+ * @property {string} tally a candidate's votes, where single messages are seen
  * @property {string} reason why it is not healthy
  * @property {Fault[]} faults of its disk, clock or process
  */
@@ -50,9 +51,22 @@ function turtle(state, name) {
     learner: role ? role.role === "learner" : member?.learner === true,
     word: role ? roleLabel(role) : silent,
     vote: role?.vote ? `voted for ${role.vote === name ? "itself" : role.vote}` : "",
+    tally: role?.role === "candidate" && state.clock.rate < 1 ? tally(state, role) : "",
     reason: foreign ? "another cluster" : problem,
     faults: state.faults.filter((fault) => !fault.links?.length && fault.nodes?.includes(name)),
   };
+}
+
+/**
+ * @param {State} state
+ * @param {Role} candidate
+ */
+function tally({ sent, members }, { name, term }) {
+  const grants = sent.filter((it) =>
+    it.kind === "vote-granted" && it.fate === "passed" && it.to === name && it.term === term);
+  const votes = 1 + new Set(grants.map(({ from }) => from)).size;
+  const voters = Math.max(votes, members.filter(({ learner }) => !learner).length);
+  return `${"●".repeat(votes)}${"○".repeat(voters - votes)} ${votes} of ${voters} votes`;
 }
 
 const SILENT = {
@@ -73,9 +87,9 @@ function roleLabel({ role, leader }) {
  * The turtle's accessible label.
  * @param {Turtle} turtle
  */
-export function describe({ name, word, role, vote, condition, heard, reason, faults }) {
+export function describe({ name, word, role, vote, tally, condition, heard, reason, faults }) {
   const follows = role?.leader && role.leader !== name ? `follows ${role.leader}` : "";
-  const parts = [name, word, role && `term ${role.term}`, follows, vote, heard && condition];
+  const parts = [name, word, role && `term ${role.term}`, follows, vote, tally, heard && condition];
   const more = [!reason.includes(word) && reason, ...faults.map((fault) => fault.words)];
   return [...parts, ...more].filter(Boolean).join(", ");
 }

@@ -7,6 +7,7 @@
 /** @import { Choice, Scene } from "../scene.js" */
 import { byId, write } from "../../web/text.js";
 import { changes, set } from "../draw/primitives.js";
+import { NOTHING } from "../model/state.js";
 import { turtles } from "../model/turtles.js";
 import { button, deed, Proposal } from "./action-preview.js";
 import { offerClient } from "./client.js";
@@ -25,6 +26,15 @@ const ON_A_TURTLE = [
   ["Remove", "remove", () => true],
 ];
 
+/** @type {Record<string, string>} The group of controls by verb; all others inject a fault. */
+const TOOLS = {
+  kill: "process",
+  start: "process",
+  time_timeout: "timeout",
+  lead: "members",
+  remove: "members",
+};
+
 /** @param {Turtle} turtle */
 function canCampaign({ role, learner }) {
   return !!role && role.role !== "leader" && !learner;
@@ -36,6 +46,8 @@ export class Hands {
   #choiceChanged = changes();
   #namesChanged = changes();
   #faultsChanged = changes();
+  #pendingRequest = new Proposal(byId("client-answer"));
+  #latest = NOTHING;
   #buttons;
   #proposal;
   #playhead;
@@ -52,11 +64,17 @@ export class Hands {
     });
     this.#buttons = ON_A_TURTLE.map(([label, verb, fits]) => ({
       fits,
-      made: button(label, () => this.#propose(verb, choice.turtle)),
+      made: button(label, () => this.#propose(verb, choice.turtle), {
+        "data-tool": TOOLS[verb] ?? "fault",
+      }),
     }));
     offerClient((verb, ...words) => {
       playhead.goLive();
-      void this.#proposal.perform(deed(verb, choice.turtle, ...words));
+      const wish = deed(verb, choice.turtle, ...words);
+      // While time is paused a request outlasts other actions, so it has a place of its own.
+      const place = this.#latest.clock.rate === 0 ? this.#pendingRequest : this.#proposal;
+      const endsStep = this.#latest.lesson?.controls?.guide?.warnings[`${verb} ${words[0]}`];
+      void (endsStep ? place.propose(wish) : place.perform(wish));
     });
     const made = this.#buttons.map((each) => each.made);
     byId("deeds").append(...made.slice(0, 6), this.#menu.root, ...made.slice(6));
@@ -66,6 +84,8 @@ export class Hands {
   /** @param {Scene} scene */
   draw({ journal: { latest }, choice }) {
     const { lab, health, roles, members, faults } = latest;
+    if (lab?.nodes.length === 0 && this.#latest.lab !== lab) this.#pendingRequest.close();
+    this.#latest = latest;
     if (this.#faultsChanged(faults)) this.#drawFaults(faults);
     if (!this.#changed(lab, health, roles, members, choice.turtle)) return;
     const all = turtles(latest);
@@ -82,8 +102,10 @@ export class Hands {
 
   /** @param {Fault[]} faults */
   #drawFaults(faults) {
-    const each = faults.map(({ id, words }) =>
-      button(`Heal: ${words}`, () => this.#propose("heal", id), { class: "heal", title: words }));
+    const each = faults.map(({ id, words }) => {
+      const label = `Heal: ${words.replaceAll("turtle", "t")}`;
+      return button(label, () => this.#propose("heal", id), { class: "heal", title: words });
+    });
     const all = button("Heal all", () => this.#propose("heal_all"), { class: "heal" });
     byId("faults").replaceChildren(...each, ...(faults.length > 1 ? [all] : []));
   }

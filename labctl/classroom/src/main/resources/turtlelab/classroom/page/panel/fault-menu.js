@@ -12,7 +12,7 @@ const ON_A_NODE = {
 };
 
 export class FaultMenu {
-  root = element("select", { "aria-label": "More faults" });
+  root = element("select", { "aria-label": "More faults", "data-tool": "fault" });
 
   /** @param {(verb: string, ...words: string[]) => void} propose */
   constructor(propose) {

@@ -1,7 +1,7 @@
 // @ts-check
 // The lesson panel: its text, its question, and what is not met yet.
 
-/** @import { Lesson } from "../model/events.js" */
+/** @import { Lesson, Prediction } from "../model/events.js" */
 /** @import { Playhead } from "../model/playhead.js" */
 /** @import { Scene } from "../scene.js" */
 import { byId, element, write } from "../../web/text.js";
@@ -19,6 +19,8 @@ export class LessonPanel {
   #hintsChanged = changes();
   #textChanged = changes();
   #question = new StepQuestion((text) => this.#proposal.perform(deed("lesson_answer", text)));
+  #stepsChanged = changes();
+  #step = 1;
   #commands;
 
   /** @param {Playhead} playhead */
@@ -27,6 +29,7 @@ export class LessonPanel {
     for (const verb of ["check", "hint", "next"]) {
       byId(`lesson-${verb}`).onclick = () => this.#proposal.perform(deed(`lesson_${verb}`));
     }
+    byId("lesson-retry").onclick = () => this.#proposal.propose(deed("lesson_retry", this.#step));
     for (const verb of ["solve", "reset"]) {
       byId(`lesson-${verb}`).onclick = () => this.#proposal.propose(deed(`lesson_${verb}`));
     }
@@ -42,6 +45,8 @@ export class LessonPanel {
     document.body.classList.toggle("learning", isShown || incident !== undefined);
     for (const id of ["reading", "verdict", "lesson-answer"]) byId(id).hidden = !isShown;
     if (!lesson?.name) return;
+    this.#step = lesson.step;
+    if (this.#stepsChanged(lesson.step, lesson.steps)) this.#drawSteps(lesson);
     if (this.#stepChanged(began, lesson.step)) {
       this.#commands.clear();
       byId("reading").scrollTop = 0;
@@ -57,6 +62,15 @@ export class LessonPanel {
   }
 
   /** @param {Lesson} lesson */
+  #drawSteps({ step, steps }) {
+    byId("steps").replaceChildren(...Array.from({ length: steps }, (_, i) =>
+      button(String(i + 1), () => this.#proposal.propose(deed("lesson_retry", i + 1)), {
+        class: i < step ? "reached" : "",
+        title: `Begin step ${i + 1}`,
+      })));
+  }
+
+  /** @param {Lesson} lesson */
   #ask(lesson) {
     const { prediction } = lesson;
     const box = byId("prediction");
@@ -64,25 +78,18 @@ export class LessonPanel {
     box.hidden = !prediction;
     byId("explanation").hidden = prediction?.right === undefined;
     if (!prediction) return;
-    const { ask, answers, chosen, right, because } = prediction;
+    const { ask, answers, chosen, right } = prediction;
     const offered = answers.map((answer, i) => {
       const made = button("", () => this.#proposal.perform(deed("lesson_predict", i + 1)), {
         "aria-pressed": String(chosen === i + 1),
         "aria-disabled": String(right !== undefined),
-        class: right === i + 1 ? "right" : "",
+        class: right === i + 1 ? "right" : right !== undefined && chosen === i + 1 ? "wrong" : "",
       });
       made.append(element("span", {}, ...inline(lesson, answer)));
       return made;
     });
     box.replaceChildren(element("p", { id: "question" }, ...inline(lesson, ask)), ...offered);
-    if (right !== undefined) {
-      const correct = inline(lesson, answers[right - 1]);
-      const verdict = chosen === right ? ["Correct."] : ["Answer: ", ...correct, "."];
-      const lead = element("strong", {}, ...verdict);
-      const recalled = element("span", { class: "soft" }, ...inline(lesson, ask));
-      byId("explanation").replaceChildren(recalled, " ", lead, " ", ...inline(lesson, because));
-      byId("explanation").scrollIntoView({ block: "nearest" });
-    }
+    if (right !== undefined) drawExplanation(lesson, prediction, right);
     if (hadFocus) offered[(chosen ?? 1) - 1]?.focus();
   }
 }
@@ -97,8 +104,23 @@ function drawStep(lesson) {
   const all = blocks(lesson, text);
   byId("intro").replaceChildren(...all.slice(0, 1));
   byId("task").replaceChildren(...all.slice(1));
-  byId("steps").replaceChildren(
-    ...Array.from({ length: steps }, (_, i) => element("i", { class: i < step ? "reached" : "" })),
+}
+
+/**
+ * Words and a sign tell a right prediction from a wrong one, and not only a colour.
+ * @param {Lesson} lesson
+ * @param {Prediction} prediction
+ * @param {number} right
+ */
+function drawExplanation(lesson, { ask, answers, chosen, because }, right) {
+  const answer = (/** @type {number} */ number) => inline(lesson, answers[number - 1]);
+  const outcome = chosen === undefined ? "" : chosen === right ? "right" : "wrong";
+  const lead = { right: "✓ You were right. ", wrong: "✕ You were wrong. ", "": "" }[outcome];
+  byId("explanation").className = outcome;
+  byId("explanation").replaceChildren(
+    element("p", { class: "soft" }, ...inline(lesson, ask)),
+    element("strong", {}, `${lead}Answer: `, ...answer(right)),
+    element("p", {}, ...inline(lesson, because)),
   );
 }
 
@@ -117,7 +139,14 @@ function drawHints(lesson) {
 function drawVerdict(lesson) {
   const { unmet, step, steps } = lesson;
   const done = step === steps ? "✓ The lesson is done." : "✓ This step is done.";
-  const verdict = element("span", {}, unmet ? "Not yet: " : done, ...inline(lesson, unmet));
+  const { wasChecked = true, deadEnd = false } = lesson.controls?.guide ?? {};
+  // Before the first check, what is missing could give the solution away.
+  const missing = wasChecked || deadEnd
+    ? [deadEnd ? "✕ " : "Not yet: ", ...inline(lesson, unmet)]
+    : ["Press Check to see what is missing."];
+  const verdict = element("span", {}, ...(unmet ? missing : [done]));
+  byId("lesson-retry").classList.toggle("main", deadEnd);
+  byId("unmet").classList.toggle("dead-end", deadEnd);
   if (byId("unmet").textContent !== verdict.textContent) byId("unmet").replaceChildren(verdict);
   byId("unmet").classList.toggle("met", !unmet);
   byId("lesson-next").classList.toggle("main", !unmet);

@@ -3,9 +3,9 @@
 
 /** @import { Message } from "../model/events.js" */
 /** @import { Playhead } from "../model/playhead.js" */
-/** @import { Choice, Scene } from "../scene.js" */
-import { byId, element, write } from "../../web/text.js";
-import { tell, tellFields } from "../draw/messages.js";
+/** @import { Scene } from "../scene.js" */
+
+import { byId, write } from "../../web/text.js";
 import { changes, set } from "../draw/primitives.js";
 import { button, deed, Proposal } from "./action-preview.js";
 
@@ -18,59 +18,60 @@ const RATES = [
 ];
 
 export class SlowMotion {
-  #held = /** @type {HTMLSelectElement} */ (byId("held"));
+  #proposal = new Proposal(byId("time-answer"), { quiet: () => true });
   #changed = changes();
-  #rates;
+  #rates = RATES.map(([label, verb, rate]) => ({
+    rate,
+    made: button(label, () => this.#act(verb)),
+  }));
+  #playhead;
+
+  /** @type {Record<string, string>} the actions that would end the lesson's step */
+  #warnings = {};
+
+  /** @param {Playhead} playhead */
+  constructor(playhead) {
+    this.#playhead = playhead;
+    byId("rates").append(...this.#rates.map(({ made }) => made));
+    byId("deliver-all").onclick = () => this.#act("deliver_all");
+    byId("drop-all").onclick = () => this.#act("drop_all");
+    byId("go-on").onclick = () => this.#act("time_next");
+  }
 
   /**
-   * @param {Choice} choice
-   * @param {Playhead} playhead
+   * The buttons of a held message. A key presses the first of its kind, which is the oldest's.
+   * @param {Message} message
    */
-  constructor(choice, playhead) {
-    const proposal = new Proposal(byId("time-answer"), { quiet: () => true });
-    const act = (/** @type {string} */ verb, /** @type {number[]} */ ...words) => {
-      playhead.goLive();
-      void proposal.perform(deed(verb, ...words));
-    };
-    this.#rates = RATES.map(([label, verb, rate]) => ({
-      rate,
-      made: button(label, () => act(verb)),
-    }));
-    byId("rates").append(...this.#rates.map(({ made }) => made));
-    this.#held.onchange = () => (choice.message = Number(this.#held.value));
-    byId("let-go").onclick = () => choice.message !== undefined && act("let_go", choice.message);
-    byId("lose").onclick = () => choice.message !== undefined && act("lose", choice.message);
-    byId("go-on").onclick = () => act("time_next");
+  createButtons({ number }) {
+    return [
+      button("Deliver", () => this.#act("let_go", number), { "aria-keyshortcuts": "g" }),
+      button("Drop", () => this.#act("lose", number), { "aria-keyshortcuts": "x" }),
+    ];
   }
 
   /** @param {Scene} scene */
-  draw({ journal, choice }) {
-    const { clock, held } = journal.latest;
-    if (!held.some(({ number }) => number === choice.message)) choice.message = held[0]?.number;
-    if (!this.#changed(clock, held, choice.message)) return;
+  draw({ journal }) {
+    const { clock, held, lesson } = journal.latest;
+    this.#warnings = lesson?.controls?.guide?.warnings ?? {};
+    if (!this.#changed(clock, held)) return;
     for (const { rate, made } of this.#rates) {
       set(made, { "aria-pressed": rate === clock.rate, "aria-disabled": !clock.changeable });
     }
     write(byId("remark"), (clock.remark ?? "").replaceAll("`", ""));
     write(byId("go-on"), clock.rate === 0 ? "Advance time" : "Skip to the next event");
+    write(byId("held-count"), `${held.length} held`);
     byId("speed").classList.toggle("usual", clock.rate === 1 && clock.changeable);
     byId("go-on").hidden = clock.rate === 1;
     byId("gate").hidden = clock.rate !== 0;
-    this.#drawHeld(held, choice.message);
   }
 
   /**
-   * @param {Message[]} held
-   * @param {number | undefined} picked
+   * @param {string} verb
+   * @param {...number} words
    */
-  #drawHeld(held, picked) {
-    const options = held.map((it) => element("option", { value: it.number }, tell(it)));
-    const none = element("option", { value: "" }, "no message in flight");
-    this.#held.replaceChildren(...(held.length > 0 ? options : [none]));
-    this.#held.value = String(picked ?? "");
-    const message = held.find(({ number }) => number === picked);
-    write(byId("held-text"), message ? tellFields(message) : "");
-    write(byId("held-count"), `${held.length} held`);
-    for (const id of ["let-go", "lose"]) set(byId(id), { "aria-disabled": held.length === 0 });
+  #act(verb, ...words) {
+    this.#playhead.goLive();
+    const wish = deed(verb, ...words);
+    void (verb in this.#warnings ? this.#proposal.propose(wish) : this.#proposal.perform(wish));
   }
 }

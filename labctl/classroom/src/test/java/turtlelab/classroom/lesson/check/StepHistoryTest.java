@@ -160,7 +160,7 @@ class StepHistoryTest {
                 .singleElement()
                 .asString()
                 .startsWith("no 1")
-                .contains("labctl lesson reset");
+                .contains("labctl lesson retry");
     }
 
     @Test

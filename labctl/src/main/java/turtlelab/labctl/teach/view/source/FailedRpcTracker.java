@@ -25,13 +25,30 @@ final class FailedRpcTracker {
                             if (rpc.isUnary() && !rpc.isOk() && !rpc.method().equals("Status")) {
                                 var times = count == 1 ? "" : " (%d times)".formatted(count);
                                 var text =
-                                        "%s returns an error: %s, %s%s"
-                                                .formatted(node, rpc.method(), rpc.code(), times);
+                                        "%s fails a %s request: %s%s"
+                                                .formatted(
+                                                        node,
+                                                        rpc.method(),
+                                                        explain(rpc.code()),
+                                                        times);
                                 events.add(
                                         new LabEvent.Moment(
                                                 LabEvent.Topic.CLIENT, Optional.of(node), text));
                             }
                         });
         return events;
+    }
+
+    /** Metrics have only the gRPC code; the client has the message. */
+    private static String explain(String code) {
+        return switch (code) {
+            case "Unavailable" -> "no leader, or a timeout";
+            case "Canceled", "DeadlineExceeded" -> "the client gave up";
+            case "ResourceExhausted" -> "a quota or limit is reached";
+            case "PermissionDenied", "Unauthenticated" -> "not allowed";
+            case "OutOfRange" -> "no such revision";
+            case "Unknown" -> "it ended without a result";
+            default -> "gRPC code " + code;
+        };
     }
 }

@@ -23,6 +23,7 @@ public final class LabMonitor implements AutoCloseable {
     private final PollerGroup pollers;
     private final CountDownLatch firstPoll = new CountDownLatch(1);
     private Optional<LabWatcher> watcher = Optional.empty();
+    private Optional<String> lastCreated = Optional.empty();
 
     /**
      * Starts polling.
@@ -60,7 +61,11 @@ public final class LabMonitor implements AutoCloseable {
 
     private synchronized Duration follow() {
         var lab = currentLab.get();
-        if (lab.isEmpty()) {
+        var created = lab.flatMap(it -> it.folder().creationTime());
+        boolean isReplaced =
+                watcher.isPresent() && lastCreated.isPresent() && !created.equals(lastCreated);
+        lastCreated = created;
+        if (lab.isEmpty() || isReplaced) {
             stop();
             journal.publish(new LabEvent.Lab("", "", List.of()));
             journal.publish(new LabEvent.Members(List.of()));

@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.journal.EventJournal;
 import turtlelab.common.client.RemoteMember;
+import turtlelab.common.labcontrol.SafetyRule;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.model.Fault;
@@ -17,6 +18,7 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.status.LabMembership;
 import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.slowmotion.RaftEventSources;
+import turtlelab.labctl.slowmotion.RuleSwitch;
 
 /** The set of pollers for one lab, from its creation until it is destroyed. */
 final class LabWatcher implements AutoCloseable {
@@ -45,6 +47,7 @@ final class LabWatcher implements AutoCloseable {
         forReaders = new PollerGroup(lab.time());
         always = new PollerGroup(lab.time());
         publishLab(lab); // before any poller publishes
+        always.add(RaftEventSources.clock(() -> this.lab), journal::publish);
         always.add("faults", this::readFaults);
         always.add("members", this::pollMembersIfDue);
         always.add("split", this::checkSplit);
@@ -70,7 +73,11 @@ final class LabWatcher implements AutoCloseable {
 
     private void publishLab(LiveLab now) {
         journal.publish(
-                new LabEvent.Lab(now.lab().engine().id(), now.lab().driver(), namesIn(now)));
+                new LabEvent.Lab(
+                        now.lab().engine().id(),
+                        now.lab().driver(),
+                        namesIn(now),
+                        new RuleSwitch(now).find().map(SafetyRule::warning)));
     }
 
     private static List<String> namesIn(LiveLab lab) {
@@ -79,7 +86,8 @@ final class LabWatcher implements AutoCloseable {
 
     private void serveReaders() {
         boolean wasRead = isRead;
-        isRead = journal.hasReaders();
+        // In slow motion each message matters, also for a page that is opened later.
+        isRead = journal.hasReaders() || journal.view().rate() < 1;
         if (!isRead) {
             forReaders.close();
             keys.close();

@@ -29,8 +29,8 @@ class FailedRpcTrackerTest {
                                 count("Watch", "Canceled", "2"),
                                 count("Range", "OutOfRange", "1")))
                 .containsExactly(
-                        "t1 returns an error: Put, Unavailable (3 times)",
-                        "t1 returns an error: Range, OutOfRange");
+                        "t1 fails a Put request: no leader, or a timeout (3 times)",
+                        "t1 fails a Range request: no such revision");
     }
 
     @Test

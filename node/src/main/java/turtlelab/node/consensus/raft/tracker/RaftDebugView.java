@@ -12,6 +12,7 @@ import turtlelab.node.consensus.RaftStatus;
  * @param tail the last entries of the log
  * @param peers empty unless the node leads
  * @param syncing whether a term, vote or entry is not on disk yet
+ * @param confirmingRead whether a read waits for a quorum to confirm the leader
  */
 public record RaftDebugView(
         RaftStatus status,
@@ -19,7 +20,8 @@ public record RaftDebugView(
         Timer timer,
         List<RaftEntry> tail,
         List<PeerIndexes> peers,
-        boolean syncing) {
+        boolean syncing,
+        boolean confirmingRead) {
     /** A leader's nextIndex and matchIndex for one member. */
     public record PeerIndexes(MemberId id, long next, long match) {}
 

@@ -1,0 +1,41 @@
+// @ts-check
+// Hides the controls that a lesson's step does not need, unless the learner asks for all.
+
+/** @import { State } from "../model/state.js" */
+/** @import { Scene } from "../scene.js" */
+
+import { byId } from "../../web/text.js";
+import { changes } from "../draw/primitives.js";
+
+export class Tools {
+  #toggle = byId("all-tools");
+  #changed = changes();
+
+  constructor() {
+    this.#toggle.onclick = () => {
+      this.#toggle.ariaPressed = String(this.#toggle.ariaPressed !== "true");
+    };
+  }
+
+  /** @param {Scene} scene */
+  draw({ journal, isStage }) {
+    const needed = neededTools(journal.latest);
+    if (!this.#changed(needed?.join(), this.#toggle.ariaPressed, isStage)) return;
+    document.body.classList.toggle("stage", isStage);
+    this.#toggle.hidden = !needed;
+    const shown = this.#toggle.ariaPressed === "true" ? undefined : needed;
+    for (const control of document.querySelectorAll("[data-tool]")) {
+      const tool = control.getAttribute("data-tool") ?? "";
+      control.classList.toggle("unneeded", shown !== undefined && !shown.includes(tool));
+    }
+  }
+}
+
+/**
+ * The groups of controls of the running step; undefined if no lesson owns the lab.
+ * @param {State} state
+ */
+export function neededTools({ lesson, incident, lab }) {
+  const isOver = !lab?.nodes.length && lesson?.step === lesson?.steps && !lesson?.unmet;
+  return incident?.state === "open" || isOver ? undefined : lesson?.controls?.guide?.tools;
+}

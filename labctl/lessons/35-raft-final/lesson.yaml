@@ -1,0 +1,61 @@
+title: "Final task: one write survives, and one is lost"
+goal: You can decide the fate of an uncommitted entry, message by message, without instructions.
+track: Raft step by step
+needs: [turtled]
+minutes: 12
+after: earlier-term
+start:
+  nodes: 3
+  leader: turtle1
+  settings: { election-timeout: 5000 } # no election by accident, even on a busy host
+  then:
+    - until: { logs: equal }
+    - labctl time manual
+    - labctl time deliver --until-idle
+    - background: labctl ctl --endpoints {turtle1} put first 1
+    - until: { entry: first, replicas: 1 }
+    - background: labctl ctl --endpoints {turtle1} put second 2
+    - until: { entry: second, replicas: 1 }
+steps:
+  - name: decide
+    predict:
+      ask: Can an entry be committed although its leader never learned of a second replica?
+      answers: ["yes", "no"]
+      right: "yes"
+      because: A later leader that has the entry commits it, together with the first entry of its own term.
+    check:
+      - never: { time: running }
+        else: Time was resumed.
+      - never: { entry: second, committed: at least 1 }
+        else: second is committed, and can no longer be lost.
+      - now: { leader: not turtle1 }
+        else: No other node has been elected.
+      - now: { entry: first, committed: 3 }
+        else: first is not committed at all three nodes.
+      - now: { running: 3, entry: second, replicas: none }
+        else: second is still in a log, or a node does not run.
+    hints:
+      - Each entry has its own AppendEntries to each follower. Which of them may arrive?
+      - The next leader needs first, and must not have second.
+      - A follower ignores an election while it trusts its leader. A timeout of its own ends that.
+    solve:
+      - labctl time deliver --to turtle2
+      - labctl time drop --all
+      - labctl time timeout turtle3
+      - labctl time drop --all
+      - labctl time timeout turtle2
+      - labctl time deliver --among turtle2,turtle3 --until-idle
+      - labctl time deliver --until-idle
+    alternative:
+      - labctl time deliver --to turtle3
+      - labctl time drop --all
+      - labctl time timeout turtle2
+      - labctl time drop --all
+      - labctl time timeout turtle3
+      - labctl time deliver --among turtle2,turtle3 --until-idle
+      - labctl time deliver --until-idle
+    wrong:
+      - labctl time deliver --until-idle
+why: >-
+  Neither client was told OK, yet one write took effect and the other did not. After a timeout a client cannot know
+  which happened.

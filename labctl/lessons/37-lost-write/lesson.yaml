@@ -1,0 +1,78 @@
+title: Lose an acknowledged write
+goal: You can show what the election restriction prevents.
+track: Break Raft
+needs: [turtled]
+minutes: 15
+after: election-restriction
+start:
+  nodes: 3
+  leader: turtle1
+  settings: { election-timeout: 5000 } # no election by accident, even on a busy host
+  then:
+    - until: { logs: equal }
+    - labctl time manual
+    - labctl time deliver --until-idle
+    - background: labctl ctl --endpoints {turtle1} put order paid
+    - until: { entry: order, replicas: 1 }
+  rule-off: election-restriction
+steps:
+  - name: break
+    predict:
+      ask: Is a majority of votes alone enough to keep committed entries?
+      answers: ["yes", "no"]
+      right: "no"
+      because: >-
+        Some voter has the entry, but without the restriction it votes for a node that lacks it. A leader never
+        fetches entries: it makes the other logs match its own.
+    check:
+      - never: { time: running }
+        else: Time was resumed, so the moves could not be repeated.
+      - once: { request: put, key: order, result: ok }
+        else: The client has not been told OK.
+      - now: { violated: state-machine-safety }
+        else: No two nodes have committed different entries at one index.
+    hints:
+      - A write is acknowledged once two nodes have it. The third need not hear of it.
+      - A node that knows an entry to be committed will not give it up. Who has to know?
+      - Crash the leader, and let the node without the write time out.
+    solve:
+      - labctl time deliver --among turtle1,turtle2 --kind append,append-accepted --until-idle
+      - labctl kill turtle1
+      - labctl time timeout turtle3
+      - labctl time deliver --until-idle
+    alternative:
+      - labctl time deliver --to turtle3
+      - labctl time deliver --from turtle3
+      - labctl time drop --all
+      - labctl time timeout turtle3
+      - labctl time drop --all
+      - labctl time timeout turtle2
+      - labctl time deliver --among turtle2,turtle3 --until-idle
+    wrong:
+      - labctl time deliver --until-idle
+      - labctl kill turtle1
+      - labctl time timeout turtle3
+      - labctl time deliver --until-idle
+  - name: rule-on
+    repeat-moves: true
+    question:
+      ask: What does a voter compare?
+      choices:
+        - the commit indexes
+        - the last entries of both logs
+        - the ages of both nodes
+    check:
+      - once: { answered: the last entries of both logs }
+        else: Look at the last messages, and at the logs.
+    hints:
+      - The lab has stopped at the first move that went differently.
+    solve:
+      - answer: the last entries of both logs
+    alternative:
+      - labctl time
+      - answer: the last entries of both logs
+    wrong:
+      - answer: the commit indexes
+why: >-
+  Every majority of voters includes a node with each committed entry, and that node refuses a log that is less up to
+  date. So every leader has all committed entries (Leader Completeness).

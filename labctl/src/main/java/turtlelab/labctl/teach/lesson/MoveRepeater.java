@@ -1,0 +1,124 @@
+package turtlelab.labctl.teach.lesson;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import turtlelab.classroom.lesson.LessonLine;
+import turtlelab.classroom.lesson.LessonProgress;
+import turtlelab.common.base.Deadline;
+import turtlelab.common.text.Printable;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.fault.relay.MessageEvent;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.slowmotion.MessageSelector;
+import turtlelab.labctl.slowmotion.Move;
+import turtlelab.labctl.slowmotion.NodeSummary;
+import turtlelab.labctl.slowmotion.TimeController;
+
+/** A repeater of a challenge's moves on a lab with all rules, up to the first difference. */
+record MoveRepeater(LiveLab lab, LessonLineRunner runner, LessonProgress progress) {
+    /** The start of the result when the rule has made a difference. */
+    static final String STOPPED = "The rule stops ";
+
+    /** A client has to start, and a restarted node has to connect. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+    /** Makes the moves, and returns where the rule has stopped them, in sentences. */
+    String repeat(List<Move> moves) throws InterruptedException {
+        var time = new TimeController(lab, false);
+        int count = moves.size() - 1; // the last one only carries the final state
+        for (int i = 0; i < count; i++) {
+            var move = moves.get(i);
+            var place =
+                    "move %d of %d, %s".formatted(i + 1, count, Printable.line(move.describe()));
+            runner.host().showProgress("Repeating " + place);
+            var problem = make(move, time);
+            if (problem.isPresent()) {
+                return "With the rule on, %s, is not possible: %s.".formatted(place, problem.get());
+            }
+            var difference = compare(time.summarize(), moves.get(i + 1).before());
+            if (difference.isPresent()) {
+                return STOPPED + "%s: %s.".formatted(place, difference.get());
+            }
+        }
+        return "None of your %d moves depended on the rule.".formatted(Math.max(0, count));
+    }
+
+    private static Optional<String> compare(
+            Map<String, NodeSummary> now, Map<String, NodeSummary> then) {
+        for (var node : now.entrySet()) {
+            var clauses =
+                    node.getValue().compareWith(then.getOrDefault(node.getKey(), node.getValue()));
+            if (!clauses.isEmpty()) {
+                return Optional.of(node.getKey() + " " + String.join(" and ", clauses));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> make(Move move, TimeController time) throws InterruptedException {
+        try {
+            switch (move.kind()) {
+                case DELIVER, DROP -> {
+                    return moveMessage(move, time);
+                }
+                case TIMEOUT -> time.expireTimers(List.of(lab.lab().node(move.words().getFirst())));
+                case NEXT -> time.next();
+                // It may have failed for the learner too; only the state tells.
+                case COMMAND ->
+                        runner.execute(new LessonLine.Run(move.words(), false, ""), progress);
+                case REQUEST -> {
+                    return request(move, time);
+                }
+                case END -> {}
+            }
+            return Optional.empty();
+        } catch (LabException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Optional<String> moveMessage(Move move, TimeController time)
+            throws InterruptedException {
+        var deadline = Deadline.in(TIMEOUT, lab.time());
+        var message = move.find(time.held());
+        while (message.isEmpty() && !deadline.isOver()) {
+            lab.time().pause(POLL_INTERVAL);
+            message = move.find(time.held());
+        }
+        if (message.isEmpty()) {
+            return move.kind() == Move.Kind.DROP
+                    ? Optional.empty()
+                    : Optional.of("no such message was sent");
+        }
+        var selector = MessageSelector.of(message.map(MessageEvent::number));
+        var _ =
+                move.kind() == Move.Kind.DROP
+                        ? time.drop(selector, MessageSelector.Scope.OLDEST)
+                        : time.deliver(selector, MessageSelector.Scope.OLDEST);
+        return Optional.empty();
+    }
+
+    /** Returns once the request has caused a message or an entry, or its client has exited. */
+    private Optional<String> request(Move move, TimeController time) throws InterruptedException {
+        var clients = new BackgroundClients(runner.checker().store());
+        long running = clients.countRunning();
+        var before = List.of(time.held(), time.summarize());
+        var problem =
+                runner.execute(
+                        new LessonLine.Background(new LessonLine.Run(move.words(), false, "")),
+                        progress);
+        var deadline = Deadline.in(TIMEOUT, lab.time());
+        while (problem.isEmpty()
+                && clients.countRunning() > running
+                && before.equals(List.of(time.held(), time.summarize()))
+                && !deadline.isOver()) {
+            lab.time().pause(POLL_INTERVAL);
+        }
+        lab.time().pause(POLL_INTERVAL); // for the leader's second message
+        return problem;
+    }
+}
