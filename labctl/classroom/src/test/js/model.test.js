@@ -7,6 +7,7 @@ import { Journal } from "../../main/resources/turtlelab/classroom/page/model/jou
 import { Playhead } from "../../main/resources/turtlelab/classroom/page/model/playhead.js";
 import { ServerClock } from "../../main/resources/turtlelab/classroom/page/model/server-clock.js";
 import { timerLeft } from "../../main/resources/turtlelab/classroom/page/model/state.js";
+import { replayStops } from "../../main/resources/turtlelab/classroom/page/model/replay-stops.js";
 import { series } from "../../main/resources/turtlelab/classroom/page/model/series.js";
 import {
   leaderProgress,
@@ -60,10 +61,11 @@ test("what is older than ten minutes is forgotten, but not what it led to", () =
   assert.equal(journal.stateAt(journal.begin).roles.get("a").role, "leader");
 });
 
-test("an unresponsive node shows neither role nor log", () => {
+test("an unresponsive node shows no role, and its log as the last known", () => {
   const journal = lab(log("a", 1, 1, 1), node(5, "a", "unknown"));
   assert.equal(turtles(journal.latest)[0].role, undefined);
-  assert.equal(strips(journal.latest).rows[0].instead, "unknown: no response");
+  assert.equal(strips(journal.latest).rows[0].stale, "no response");
+  assert.equal(strips(journal.latest).rows[0].cells[0].entry.term, 1);
   assert.equal(turtles(journal.stateAt(4))[0].word, "leader");
 });
 
@@ -176,4 +178,42 @@ test("a graph breaks where samples are missing, and names the node that is highe
 test("the keys of a removed lab are forgotten", () => {
   const key = { type: "key", at: 1, revision: 2, key: "k", value: "v" };
   assert.deepEqual(lab(key, { type: "lab", at: 2, nodes: [] }).latest.changes, []);
+});
+
+test("an overwritten entry stays beside the one that replaced it", () => {
+  const { latest } = lab(log("a", 1, 1, 1, 2, 2), log("a", 1, 2, 3), log("b", 1, 1, 1, 2));
+  const [a, b] = strips(latest, true).rows;
+  assert.deepEqual(a.cells.map(({ lost }) => lost?.term), [undefined, 2, 2, undefined]);
+  assert.ok(b.cells.every(({ lost }) => !lost));
+});
+
+test("committed entries that differ are marked", () => {
+  const { latest } = lab(log("a", 2, 1, 1, 2), log("b", 2, 1, 1, 3));
+  const [same, different] = strips(latest).rows[0].cells;
+  assert.deepEqual([same.diverged, different.diverged], [false, true]);
+});
+
+test("a candidate counts its own vote, and the delivered grants of its term", () => {
+  const grant = (number, fate, term) =>
+    message(3, number, fate, { kind: "vote-granted", from: "c", term });
+  const votes = (...events) =>
+    turtles(lab(clock(1, 0), role(2, "b", "candidate", 4), ...events).latest)[1].tally;
+  assert.match(votes(grant(1, "held", 4), grant(2, "lost", 4), grant(3, "passed", 3)), /1 of 3/);
+  assert.match(votes(grant(1, "held", 4), grant(1, "passed", 4)), /2 of 3/);
+});
+
+test("a new lab clears the timeline", () => {
+  const journal = lab(
+    { type: "moment", at: 1, topic: "election", text: "a leads" },
+    { type: "lab", at: 2, nodes: [] },
+    { type: "lab", at: 3, nodes: NAMES },
+  );
+  assert.deepEqual(journal.chronicle.moments, []);
+  assert.ok(journal.chronicle.spans.every(({ from }) => from >= 3));
+});
+
+test("a replay stops after each burst of events, and not before there are logs", () => {
+  const logs = [1000, 1100, 5000].map((at) => ({ ...log("a", 1, 1), at }));
+  const events = [message(0, 1, "held"), ...logs];
+  assert.deepEqual(replayStops(events), [1100, 5000]);
 });

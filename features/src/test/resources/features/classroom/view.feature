@@ -27,9 +27,11 @@ Feature: The live view of a cluster
       And she presses "Start the first lesson"
       And she agrees to replace the lab, warned that it "deletes all its data"
       Then it starts
-      And the lesson says "Not yet:"
+      And the lesson says "Press Check"
+      And the page does not say "Not yet:"
+      And the page does not say "Add latency"
       When she presses "Check"
-      Then the lesson says "This step is not done yet."
+      Then the lesson says "Not yet:"
       When she presses "Hint"
       Then the lesson says "Hint 1"
       When she has the step solved
@@ -81,7 +83,8 @@ Feature: The live view of a cluster
       And she picks "lonely-leader" from the list
       Then it starts
       And the page shows 5 healthy turtles, one of which leads
-      When she chooses a follower
+      When she presses "All controls"
+      And she chooses a follower
       And she selects "Partition a group…"
       And she presses "Preview" and confirms
       Then 4 links are shown as cut
@@ -104,7 +107,7 @@ Feature: The live view of a cluster
       And she chooses a follower
       And she has "Time out now" done
       And she lets one message after the other go until one has "lastLogIndex="
-      Then she sees without scrolling: the held message, the actions, the logs, the latest event
+      Then she sees without scrolling: the held message, the actions, the logs, the announcement
       And no label covers another turtle
       And axe-core finds nothing serious
       And the page is pictured as "projector"
@@ -123,7 +126,7 @@ Feature: The live view of a cluster
       And the page is pictured as "what-if"
       When she presses "Do it"
       Then another turtle is shown to lead in a later term
-      And the old leader is shown as stopped, and its log as not known
+      And the old leader is shown as stopped, with its last known log
       And the arrow key leads her back to when the old leader led
       When she presses "Start" and confirms
       Then the page shows 5 healthy turtles, one of which leads
@@ -167,7 +170,7 @@ Feature: The live view of a cluster
       And she lets time go by hand
       Then a message that she loses is held no more
       When she presses "Kill" and confirms
-      Then the old leader is shown as stopped, and its log as not known
+      Then the old leader is shown as stopped, with its last known log
       When she lets one message after the other go until a vote is granted
       Then a candidate is shown, and messages wait on the links
       And the page is pictured as "election"

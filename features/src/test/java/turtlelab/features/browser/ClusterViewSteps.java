@@ -71,11 +71,12 @@ public final class ClusterViewSteps {
         page().awaitText(".band.reign", "leads, term");
     }
 
-    @Then("the old leader is shown as stopped, and its log as not known")
+    @Then("the old leader is shown as stopped, with its last known log")
     public void isShownAsStopped() {
         page().await("it is stopped", () -> shown(chosen.name() + ", stopped") == 1);
-        assertThat(page().text("#logs tbody tr"))
-                .containsPattern(chosen.name() + "\\s+unknown: stopped");
+        assertThat(page().text("#logs .stale"))
+                .containsPattern(chosen.name() + "\\s+stopped")
+                .contains("committed");
     }
 
     @Then("the arrow key leads her back to when the old leader led")
@@ -159,18 +160,22 @@ public final class ClusterViewSteps {
 
     @When("she lets one message after the other go until a vote is granted")
     public void stepsToAVote() {
-        stepUntil(() -> page().text("#held option").lines().anyMatch(ClusterViewSteps::isAVote));
+        stepUntil(
+                () ->
+                        page().text("#arrows .held .spoken")
+                                .lines()
+                                .anyMatch(ClusterViewSteps::isAVote));
     }
 
     @When("she lets one message after the other go until one has {string}")
     public void stepsToAField(String field) {
-        stepUntil(() -> page().text("#held-text").contains(field));
+        stepUntil(() -> page().text("#arrows .held small").contains(field));
     }
 
     @Then("a candidate is shown, and messages wait on the links")
     public void messagesWait() {
         page().await("messages are drawn", () -> page().count(".message.held") > 0);
-        page().await("a candidate", () -> shown(", candidate") > 0);
+        page().await("a candidate", () -> shown(" of 5 votes") > 0);
     }
 
     @When("she lets one message after the other go until another turtle leads")
@@ -179,7 +184,7 @@ public final class ClusterViewSteps {
     }
 
     private static boolean isAVote(String message) {
-        return message.startsWith("RequestVote granted");
+        return message.startsWith("Held: RequestVote granted");
     }
 
     private void stepUntil(BooleanSupplier reached) {

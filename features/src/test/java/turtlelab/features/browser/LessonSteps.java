@@ -36,7 +36,7 @@ public final class LessonSteps {
         picks(name);
         starts();
         theLessonSays("Step 1 of");
-        int steps = page().count("#steps i");
+        int steps = page().count("#steps button");
         for (int step = 1; step <= steps; step++) {
             theLessonSays("Step " + step + " of");
             completeStep();

@@ -28,7 +28,13 @@ public final class UsabilitySteps {
                     "the actions",
                     "#hands",
                     "the held message",
-                    "#held-text");
+                    "#arrows .held",
+                    "the explanation",
+                    "#explanation",
+                    "the announcement",
+                    "#announcements",
+                    "the overwritten entry",
+                    ".overwritten");
 
     private static final String AXE =
             """

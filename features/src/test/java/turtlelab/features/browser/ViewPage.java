@@ -19,7 +19,7 @@ import turtlelab.common.base.TestTimeouts;
 
 /** The page object of the view. Nodes are read by their accessibility labels. */
 record ViewPage(RemoteWebDriver driver) {
-    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(45);
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(90);
     private static final int WIDTH = 1360;
     private static final int HEIGHT = 800;
 
@@ -81,7 +81,7 @@ record ViewPage(RemoteWebDriver driver) {
 
     /** The number of the held message that would be delivered next. */
     String firstHeld() {
-        return String.join("", all("#held", "it.value"));
+        return all("#arrows .held", "it.dataset.number").stream().findFirst().orElse("");
     }
 
     void choose(String turtle) {

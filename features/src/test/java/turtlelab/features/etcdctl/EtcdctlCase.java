@@ -120,10 +120,8 @@ record EtcdctlCase(
                 .replace("response_range", "ResponseRange")
                 .replace("response_delete_range", "ResponseDeleteRange")
                 .replaceAll("'(etcdctl del --prefix \\S+)'", "$1")
-                .replaceAll(
-                        "(?m)^(Deprecated: Use `etcdutl .*\\n"
-                                + "|In etcd v3.6, .*|hint: no leader: .*)\\n",
-                        "");
+                .replaceAll("(?m)^(Deprecated: Use `etcdutl .*\\n" + "|In etcd v3.6, .*)\\n", "")
+                .replaceAll("(?m)^hint: no leader: .*$", ""); // in place of an empty line
     }
 
     /** Removes what varies between runs, and the logs of upstream etcdctl's libraries. */

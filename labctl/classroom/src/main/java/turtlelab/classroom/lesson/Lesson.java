@@ -105,4 +105,10 @@ public record Lesson(
                                 line instanceof LessonLine.Run run
                                         && run.command().equals(command));
     }
+
+    /** Whether it grades requests, which the nodes then have to log. */
+    public boolean gradesRequests() {
+        return checks(CheckKeyword.REQUEST)
+                || values(CheckKeyword.VIOLATED).contains("linearizability");
+    }
 }

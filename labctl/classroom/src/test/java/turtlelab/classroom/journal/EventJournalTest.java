@@ -13,6 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -177,5 +178,26 @@ class EventJournalTest {
         var _ = journal(new EventLogFile(lab.resolve(".lab/kept/view.jsonl")));
 
         assertThat(lab).isEmptyDirectory();
+    }
+
+    @Test
+    void aHeldMessageOutlastsTheWindowAndADeliveredOneDoesNot() throws InterruptedException {
+        journal.publish(new LabEvent.Clock(0, true, ""));
+        journal.publish(
+                List.of(
+                        vote(41, LabEvent.Delivery.HELD),
+                        vote(42, LabEvent.Delivery.HELD),
+                        vote(41, LabEvent.Delivery.PASSED)));
+        pass(Duration.ofMinutes(30));
+        journal.publish(new LabEvent.Caption("later"));
+
+        assertThat(journal.next(Optional.empty()).json())
+                .contains("\"number\":42")
+                .doesNotContain("\"number\":41");
+    }
+
+    private static LabEvent vote(long number, LabEvent.Delivery fate) {
+        return new LabEvent.Message(
+                number, "t1", "t2", "vote", 3, 8, 0, 0, Optional.empty(), fate, Map.of());
     }
 }

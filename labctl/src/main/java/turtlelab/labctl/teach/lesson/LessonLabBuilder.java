@@ -9,7 +9,6 @@ import java.util.function.BooleanSupplier;
 import turtlelab.classroom.lesson.LessonLine;
 import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.lesson.LessonSetup;
-import turtlelab.classroom.lesson.check.CheckKeyword;
 import turtlelab.classroom.lesson.check.LessonPlaceholders;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.InParallel;
@@ -139,7 +138,7 @@ record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress
             // The default differs by version. Lessons that ask for etcd were written for 3.4's.
             settings = settings.with("pre-vote", String.valueOf(!setup.needsEtcd()));
         }
-        if (runner.lesson().checks(CheckKeyword.REQUEST)) {
+        if (runner.lesson().gradesRequests()) {
             settings = settings.with("log-level", "debug");
         }
         for (var setting : setup.settings().entrySet()) {

@@ -45,7 +45,7 @@ record ObservationRecorder(ProgressStore store, Supplier<Optional<LiveLab>> lab,
 
     /** Records the pending requests, before a command changes the state. */
     void flush() throws InterruptedException {
-        if (lesson.checks(CheckKeyword.REQUEST)) {
+        if (lesson.gradesRequests()) {
             var _ =
                     withNewLines(
                             lines ->
@@ -82,10 +82,7 @@ record ObservationRecorder(ProgressStore store, Supplier<Optional<LiveLab>> lab,
     private ObservedLab withNewLines(LogConsumer consumer) throws InterruptedException {
         var live =
                 lab.get()
-                        .filter(
-                                _ ->
-                                        lesson.checks(CheckKeyword.REQUEST)
-                                                || lesson.checks(CheckKeyword.LOGGED));
+                        .filter(_ -> lesson.gradesRequests() || lesson.checks(CheckKeyword.LOGGED));
         if (live.isEmpty() || !IN_PROCESS.tryLock(LOCK_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
             return consumer.accept(NodeLogReader.NewLines.NONE);
         }

@@ -242,4 +242,18 @@ class LessonCommandIT {
                 .containsExactly(
                         "Type this now:", "`labctl kill turtle1`.", "", "    a b", "  * c");
     }
+
+    @Test
+    void aLateLearnerBeginsAtAStepAndARetryReturnsToIt() {
+        assertThat(labctl("lesson start course --step 3").err()).contains("has no step 3");
+        assertThat(done("lesson start course --step 2")).contains("step 2 of 2");
+        assertThat(labctl("lesson check").out()).contains("Start it.");
+        done("start turtle3");
+        done("lesson check");
+
+        assertThat(done("lesson retry")).contains("step 2 of 2");
+
+        assertThat(labctl("lesson check").out()).contains("Start it.");
+        assertThat(done("lesson retry --step 1")).contains("step 1 of 2");
+    }
 }

@@ -13,10 +13,13 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.LessonMarkdown;
 import turtlelab.classroom.lesson.LessonStep;
 import turtlelab.classroom.lesson.check.CheckKeyword;
 import turtlelab.classroom.lesson.format.LessonLineParser;
+import turtlelab.classroom.lesson.format.RawLesson;
+import turtlelab.common.labcontrol.SafetyRule;
 
 class BuiltInLessonsTest {
     @Test
@@ -62,5 +65,41 @@ class BuiltInLessonsTest {
         }
         var anchor = URI.create("jar:" + jar.toUri() + "!/x/README.md").toURL();
         assertThat(BuiltInLessons.around(anchor).names()).containsExactly("one");
+    }
+
+    @Test
+    void eachTrackHasALessonThatShowsNoCommand() {
+        var lessons =
+                BuiltInLessons.fromClassPath("lessons").sources().stream()
+                        .map(RawLesson::parse)
+                        .toList();
+
+        assertThat(
+                        lessons.stream()
+                                .filter(
+                                        it ->
+                                                it.steps().stream()
+                                                        .allMatch(
+                                                                step ->
+                                                                        LessonMarkdown.commands(
+                                                                                        step.text())
+                                                                                .isEmpty()))
+                                .map(Lesson::track))
+                .containsAll(lessons.stream().map(Lesson::track).toList());
+    }
+
+    @Test
+    void eachSafetyRuleHasAChallengeWhoseMovesAreRepeated() {
+        var challenges =
+                BuiltInLessons.fromClassPath("lessons").sources().stream()
+                        .map(RawLesson::parse)
+                        .filter(it -> it.steps().getLast().repeatsMoves())
+                        .toList();
+
+        assertThat(challenges)
+                .map(it -> it.lessonSetup().ruleOff().orElseThrow())
+                .containsExactly(SafetyRule.values());
+        assertThat(challenges)
+                .allMatch(it -> it.startOf(2).ruleOff().isEmpty() && it.firstToReplay(2) == 1);
     }
 }

@@ -42,7 +42,7 @@ export class Pond {
   draw(scene) {
     const { state, time, journal, choice, live } = scene;
     const { lab, health, roles, members, faults, clusters, sent } = state;
-    const still = [lab, health, roles, members, faults, clusters, sent];
+    const still = [lab, health, roles, members, faults, clusters, sent, scene.isStage];
     if (this.#changed(...still, choice.turtle, choice.trial)) this.#drawStill(scene);
     const moving = !(REDUCED_MOTION.matches && state.clock.rate === 1 && live);
     for (const { name, role } of this.#turtles) {
@@ -56,10 +56,10 @@ export class Pond {
   }
 
   /** @param {Scene} scene */
-  #drawStill({ state, choice }) {
+  #drawStill({ state, choice, isStage }) {
     this.#turtles = turtles(state);
     this.#places = places(this.#turtles.map(({ name }) => name));
-    set(this.#root, { viewBox: frame([...this.#places.values()]) });
+    set(this.#root, { viewBox: frame([...this.#places.values()], isStage) });
     const wouldBeCut = (/** @type {string[]} */ ...ends) => isCutBy(choice.trial?.deed, ends);
     this.#links.replaceChildren(...links(this.#places, state.faults, wouldBeCut));
     for (const [name, { root }] of this.#shapes) {
@@ -67,11 +67,14 @@ export class Pond {
       root.remove();
       this.#shapes.delete(name);
     }
-    for (const turtle of this.#turtles) this.#drawTurtle(turtle);
+    for (const turtle of this.#turtles) this.#drawTurtle(turtle, isStage);
   }
 
-  /** @param {Turtle} turtle */
-  #drawTurtle(turtle) {
+  /**
+   * @param {Turtle} turtle
+   * @param {boolean} isStage
+   */
+  #drawTurtle(turtle, isStage) {
     const { name, role } = turtle;
     let drawn = this.#shapes.get(name);
     if (!drawn) {
@@ -85,7 +88,7 @@ export class Pond {
     const away = leader ? degrees(at, leader) : degrees(middle, at);
     drawn.draw(turtle, {
       at,
-      crowded: isCrowded(this.#places.size),
+      crowded: isStage || isCrowded(this.#places.size),
       gaze: role?.role === "leader" ? 0 : away + 90,
       chosen: this.#choice.turtle === name,
       doomed: turtle.heard && this.#choice.trial?.without.includes(name) === true,

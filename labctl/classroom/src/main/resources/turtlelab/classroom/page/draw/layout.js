@@ -6,6 +6,7 @@
 const WIDER = 1.18;
 const MARGIN = { side: 105, top: 84, bottom: 132 };
 const LEAST = { width: 560, height: 440 };
+const STAGE_MARGIN = { side: 275, top: 78, bottom: 66 };
 const CROWDED_MARGIN = { side: 215, top: 70, bottom: 70 };
 
 /**
@@ -31,14 +32,15 @@ export function places(names) {
 /**
  * The `viewBox` that holds them with their names.
  * @param {Point[]} points
+ * @param {boolean} isStage whose large labels stand beside the turtles
  */
-export function frame(points) {
-  const margin = isCrowded(points.length) ? CROWDED_MARGIN : MARGIN;
+export function frame(points, isStage) {
+  const margin = isStage ? STAGE_MARGIN : isCrowded(points.length) ? CROWDED_MARGIN : MARGIN;
   const top = Math.min(0, ...points.map(({ y }) => y)) - margin.top;
   const bottom = Math.max(0, ...points.map(({ y }) => y)) + margin.bottom;
   const reach = Math.max(0, ...points.map(({ x }) => Math.abs(x))) + margin.side;
   const width = Math.max(LEAST.width, 2 * reach);
-  const height = Math.max(LEAST.height, bottom - top);
+  const height = Math.max(isStage ? 0 : LEAST.height, bottom - top);
   return [-width / 2, (top + bottom - height) / 2, width, height].map(Math.round).join(" ");
 }
 

@@ -24,6 +24,7 @@ export class Sequence {
   /** @param {(message: Message) => HTMLElement[]} [controls] the buttons of a held message */
   constructor(controls = () => []) {
     this.#controls = controls;
+    new ResizeObserver(() => this.#scroll()).observe(this.#list);
   }
 
   /** @param {Scene} scene */
@@ -48,7 +49,12 @@ export class Sequence {
     this.#list.replaceChildren(...this.#rows.values());
     const oldest = this.#list.querySelector(".held");
     if (hadFocus) (oldest?.querySelector("button") ?? this.#list).focus({ preventScroll: true });
-    // To the end, unless the oldest held message would leave the top.
+    this.#scroll();
+  }
+
+  /** To the end, unless the oldest held message would leave the top. */
+  #scroll() {
+    const oldest = this.#list.querySelector(".held");
     const end = this.#list.scrollHeight;
     this.#list.scrollTop = oldest instanceof HTMLElement ? oldest.offsetTop : end;
   }

@@ -15,10 +15,12 @@ export function replayStops(events) {
   const stops = [];
   let burst = -Infinity;
   let hasLogs = false;
+  /** @type {string | undefined} */
   let result;
   for (const event of events) {
     if (event.type === "lab" && event.nodes.length === 0) hasLogs = false;
     if (event.type === "log") hasLogs = true;
+    /** @type {string | undefined} */
     const found = event.type === "lesson" ? event.controls?.guide?.result : result;
     const isVisible = found !== result || ["moment", "message", "log", "key"].includes(event.type);
     result = found;

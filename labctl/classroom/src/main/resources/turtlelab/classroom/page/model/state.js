@@ -137,7 +137,10 @@ function withClock(state, clock, at) {
   for (const [name, event] of state.patience) {
     patience.set(name, { left: leftAt(event, state.clock.rate, at), length: event.length, at });
   }
-  return { ...state, clock, patience, held: clock.rate === 0 ? state.held : [] };
+  // What happened at normal speed is no part of the next slow motion.
+  const isFresh = state.clock.rate === 1 || clock.rate === 1;
+  const held = clock.rate === 0 ? state.held : [];
+  return { ...state, clock, patience, held, ...(isFresh && { sent: [], news: [] }) };
 }
 
 /**
