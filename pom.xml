@@ -88,6 +88,7 @@
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.8.0</prometheus.version>
     <protobuf.version>3.25.8</protobuf.version>
+    <qrcodegen.version>1.8.0</qrcodegen.version>
     <serenity.version>4.3.4</serenity.version>
     <slf4j.version>2.0.18</slf4j.version>
     <snakeyaml.version>2.5</snakeyaml.version>
@@ -263,6 +264,11 @@
         <groupId>org.commonmark</groupId>
         <artifactId>commonmark-ext-gfm-tables</artifactId>
         <version>${commonmark.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.nayuki</groupId>
+        <artifactId>qrcodegen</artifactId>
+        <version>${qrcodegen.version}</version>
       </dependency>
       <dependency>
         <groupId>org.yaml</groupId>

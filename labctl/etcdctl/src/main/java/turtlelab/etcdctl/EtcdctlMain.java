@@ -105,7 +105,7 @@ public final class EtcdctlMain {
         }
     }
 
-    private static boolean asksForHelp(List<String> args) {
+    static boolean asksForHelp(List<String> args) {
         int end = args.indexOf("--");
         var flags = end < 0 ? args : args.subList(0, end);
         return flags.contains("--help") || flags.contains("-h");

@@ -21,7 +21,7 @@ import turtlelab.etcdctl.EtcdutlMain;
 import turtlelab.etcdctl.context.CtlContext;
 import turtlelab.etcdctl.context.MemberAddGuard;
 import turtlelab.labctl.cli.room.RoomAgent;
-import turtlelab.labctl.cli.support.CommandInvoker;
+import turtlelab.labctl.cli.support.CommandInterpreter;
 import turtlelab.labctl.cli.support.ErrorPrinter;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
@@ -48,7 +48,7 @@ import turtlelab.labctl.render.Terminal;
             "Exit codes: 0 ok, 1 usage, 2 refused, 3 full, 4 failed, 5 unhealthy, 6 lost a race,"
                     + " 7 check failed, 8 nothing proved."
         })
-public final class Labctl implements CliSession.Source, CommandInvoker {
+public final class Labctl implements CliSession.Source, CommandInterpreter {
 
     private static final String NAME_SERVER = "TURTLE_DNS_SERVER";
     private static final int HELP_WIDTH = 80;
@@ -152,6 +152,24 @@ public final class Labctl implements CliSession.Source, CommandInvoker {
         return new Labctl(other, false).run(args.toArray(String[]::new));
     }
 
+    @Override
+    public int callEtcdctl(CliSession other, List<String> args) {
+        return CommandRecorder.run(
+                other, new Labctl(other).inFull(args), it -> new Labctl(it).etcdctl(args));
+    }
+
+    @Override
+    public CommandLine.ParseResult parse(List<String> args) {
+        var words = args.toArray(String[]::new);
+        var line = new Labctl(session, false).commandLine(LabctlCommands.neededBy(words));
+        return line.parseArgs(ArgumentReorderer.reorder(line, LegacySpellings.translate(words)));
+    }
+
+    @Override
+    public CommandLine describe() {
+        return commandLine(LabctlCommands.neededBy());
+    }
+
     /**
      * Runs one command line.
      *
@@ -163,10 +181,7 @@ public final class Labctl implements CliSession.Source, CommandInvoker {
                 return EtcdutlMain.run(List.of(args), setting(session.environment()));
             }
             if (isEtcdctl()) {
-                return CommandRecorder.run(
-                        session,
-                        inFull(List.of(args)),
-                        it -> new Labctl(it).etcdctl(List.of(args)));
+                return callEtcdctl(session, List.of(args));
             }
             var seatArgs = SeatArguments.of(session, List.of(args));
             return CommandRecorder.run(

@@ -11,6 +11,7 @@ package turtlelab.classroom.lesson;
  * @param attempts checks in this lesson
  * @param failedInARow failed checks since a step was last met
  * @param hints hints requested in this lesson
+ * @param skipped steps that were left before they were met
  */
 public record LessonProgress(
         String lesson,
@@ -22,7 +23,8 @@ public record LessonProgress(
         int attempts,
         int failedInARow,
         int hints,
-        StepState here) {
+        StepState here,
+        int skipped) {
     private static final long NOT_YET = Long.MAX_VALUE;
 
     /**
@@ -35,7 +37,7 @@ public record LessonProgress(
 
     /** Returns the progress before the first step's lab exists. */
     public static LessonProgress begin(String lesson, int minutes, int steps, long now) {
-        return new LessonProgress(lesson, minutes, 1, steps, now, now, 0, 0, 0, fresh());
+        return new LessonProgress(lesson, minutes, 1, steps, now, now, 0, 0, 0, fresh(), 0);
     }
 
     private static StepState fresh() {
@@ -55,7 +57,17 @@ public record LessonProgress(
     public LessonProgress checked() {
         int failed = met() ? 0 : failedInARow + 1;
         return new LessonProgress(
-                lesson, minutes, step, steps, began, lastMet, attempts + 1, failed, hints, here);
+                lesson,
+                minutes,
+                step,
+                steps,
+                began,
+                lastMet,
+                attempts + 1,
+                failed,
+                hints,
+                here,
+                skipped);
     }
 
     public LessonProgress metAt(long now) {
@@ -63,7 +75,8 @@ public record LessonProgress(
         return met()
                 ? this
                 : new LessonProgress(
-                        lesson, minutes, step, steps, began, now, attempts, 0, hints, done);
+                        lesson, minutes, step, steps, began, now, attempts, 0, hints, done,
+                        skipped);
     }
 
     public LessonProgress hinted() {
@@ -96,7 +109,18 @@ public record LessonProgress(
 
     /** Before the step after this one. */
     public LessonProgress next() {
-        return before(step + 1);
+        return new LessonProgress(
+                lesson,
+                minutes,
+                step + 1,
+                steps,
+                began,
+                lastMet,
+                attempts,
+                failedInARow,
+                hints,
+                fresh(),
+                met() ? skipped : skipped + 1);
     }
 
     /** Before the step of this number. */
@@ -117,11 +141,22 @@ public record LessonProgress(
                 earlier.attempts,
                 0,
                 earlier.hints,
-                new StepState(here.began(), met(), kept.hints(), kept.chosen(), false));
+                new StepState(here.began(), met(), kept.hints(), kept.chosen(), false),
+                skipped);
     }
 
     private LessonProgress with(int at, int used, StepState there) {
         return new LessonProgress(
-                lesson, minutes, at, steps, began, lastMet, attempts, failedInARow, used, there);
+                lesson,
+                minutes,
+                at,
+                steps,
+                began,
+                lastMet,
+                attempts,
+                failedInARow,
+                used,
+                there,
+                skipped);
     }
 }

@@ -14,7 +14,7 @@ import turtlelab.classroom.journal.EventFeed;
 import turtlelab.classroom.web.WebException;
 
 /** The server-sent event streams to browsers, each at its own pace. */
-final class EventStreams {
+public final class EventStreams {
     static final int MAX_READERS = 32;
 
     private final EventFeed feed;

@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** The files of one page and those that all share; no other resource is reached. */
-record PageFiles(String folder) {
+/** The files of a site's pages and those that all share; no other resource is reached. */
+record PageFiles(Map<String, String> pages) {
     private static final String ROOT = "/turtlelab/classroom";
     private static final Pattern PATH =
             Pattern.compile("/([a-z]+)/[a-z0-9/-]{1,80}\\.(html|css|js|svg)");
@@ -18,9 +18,9 @@ record PageFiles(String folder) {
                     "svg", "image/svg+xml");
 
     void send(Context http) throws IOException {
-        var path = http.path().equals("/") ? "/" + folder + "/index.html" : http.path();
+        var path = pages.getOrDefault(http.path(), http.path());
         var parts = PATH.matcher(path);
-        if (!parts.matches() || !(parts.group(1).equals(folder) || parts.group(1).equals("web"))) {
+        if (!parts.matches() || !isServed(parts.group(1))) {
             throw missing();
         }
         try (var file = PageFiles.class.getResourceAsStream(ROOT + path)) {
@@ -30,6 +30,11 @@ record PageFiles(String folder) {
             http.contentType(TYPES.getOrDefault(parts.group(2), SecurityHeaders.TEXT))
                     .result(file.readAllBytes());
         }
+    }
+
+    private boolean isServed(String folder) {
+        return folder.equals("web")
+                || pages.values().stream().anyMatch(it -> it.startsWith("/" + folder + "/"));
     }
 
     private static WebException missing() {

@@ -17,15 +17,18 @@ public final class PageServer implements AutoCloseable {
     public static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
 
     private final WebListener listener;
+    private final WebSite site;
     private final WebToken token = WebToken.generate();
     private final Javalin javalin;
 
     private PageServer(
-            WebListener listener, String folder, Duration timeout, Consumer<WebRoutes> table) {
+            WebListener listener, WebSite site, Duration timeout, Consumer<WebRoutes> table) {
         this.listener = listener;
-        var routes = new WebRoutes(new WebGuard(listener, token), new PageFiles(folder));
+        this.site = site;
+        var routes =
+                new WebRoutes(new WebGuard(listener, token, site), new PageFiles(site.pages()));
         table.accept(routes);
-        this.javalin = listener.javalin(timeout, routes::register);
+        this.javalin = listener.javalin(timeout, site.tls(), routes::register);
     }
 
     /**
@@ -36,16 +39,16 @@ public final class PageServer implements AutoCloseable {
      */
     public static PageServer start(
             InetSocketAddress where, String folder, Consumer<WebRoutes> table) throws IOException {
-        return start(where, folder, IDLE_TIMEOUT, table);
+        return start(where, WebSite.of(folder), IDLE_TIMEOUT, table);
     }
 
     /** Listens, with another {@link #IDLE_TIMEOUT}. */
     public static PageServer start(
-            InetSocketAddress where, String folder, Duration timeout, Consumer<WebRoutes> table)
+            InetSocketAddress where, WebSite site, Duration timeout, Consumer<WebRoutes> table)
             throws IOException {
         var listener = WebListener.open(where);
         try {
-            var server = new PageServer(listener, folder, timeout, table);
+            var server = new PageServer(listener, site, timeout, table);
             server.javalin.start();
             return server;
         } catch (RuntimeException e) {
@@ -61,7 +64,7 @@ public final class PageServer implements AutoCloseable {
 
     /** Scheme, host and port, without the token. */
     public URI origin() {
-        return URI.create("http://" + listener.authority());
+        return site.publicUrl().orElse(URI.create(site.scheme() + "://" + listener.authority()));
     }
 
     @Override

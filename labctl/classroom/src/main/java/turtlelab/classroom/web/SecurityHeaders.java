@@ -7,7 +7,10 @@ import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-/** The headers of every response: no foreign or inline content, and no caching. */
+/**
+ * The headers of every response: no foreign or inline content, and no caching or buffering by a
+ * proxy.
+ */
 final class SecurityHeaders {
     static final String TEXT = "text/plain; charset=utf-8";
 
@@ -24,7 +27,9 @@ final class SecurityHeaders {
                     "Cross-Origin-Resource-Policy",
                     "same-origin",
                     "Cache-Control",
-                    "no-store");
+                    "no-store",
+                    "X-Accel-Buffering",
+                    "no");
 
     private SecurityHeaders() {}
 

@@ -10,15 +10,19 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 /** The security checks for a request. Each throws {@link WebException} on failure. */
-record WebGuard(WebListener listener, WebToken token) {
-    private static final String BEARER = "Bearer ";
+record WebGuard(WebListener listener, WebToken token, WebSite site) {
+
     private static final Pattern JSON_TYPE = Pattern.compile("(?i)application/json\\s*(;.*)?");
     private static final JsonMapper JSON =
             JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
 
     /** Rejects unknown Host headers (DNS rebinding) and CORS preflights. */
     void admit(Context http) {
-        if (!listener.acceptsHost(header(http, "Host"))) {
+        var host = header(http, "Host");
+        if (!listener.acceptsHost(host)
+                && site.publicUrl()
+                        .filter(it -> it.getAuthority().equalsIgnoreCase(host))
+                        .isEmpty()) {
             throw new WebException(421, "Open the address that labctl has printed.");
         }
         if (http.req().getMethod().equals("OPTIONS")) {
@@ -34,14 +38,15 @@ record WebGuard(WebListener listener, WebToken token) {
     }
 
     void requireReadAccess(Context http) {
-        if (!listener.local()) {
+        if (!listener.local() || site.tokenCheck().isPresent()) {
             requireToken(http);
         }
     }
 
     void requireToken(Context http) {
-        var offered = header(http, "Authorization");
-        if (!offered.startsWith(BEARER) || !token.matches(offered.substring(BEARER.length()))) {
+        if (site.tokenCheck().isPresent()) {
+            site.tokenCheck().get().accept(WebRoutes.tokenOf(http));
+        } else if (!token.matches(WebRoutes.tokenOf(http))) {
             http.header("WWW-Authenticate", "Bearer");
             throw new WebException(
                     401, "Open the address that labctl has printed, with its token.");
@@ -49,7 +54,11 @@ record WebGuard(WebListener listener, WebToken token) {
     }
 
     void requireSameOrigin(Context http) {
-        if (!header(http, "Origin").equalsIgnoreCase("http://" + header(http, "Host"))) {
+        var origin = header(http, "Origin");
+        if (!origin.equalsIgnoreCase(site.scheme() + "://" + header(http, "Host"))
+                && site.publicUrl()
+                        .filter(it -> it.toString().equalsIgnoreCase(origin))
+                        .isEmpty()) {
             throw new WebException(403, "Only the page itself may change something.");
         }
     }

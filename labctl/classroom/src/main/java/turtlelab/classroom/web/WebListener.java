@@ -17,12 +17,19 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
+import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.server.SslConnectionFactory;
 import org.eclipse.jetty.util.VirtualThreads;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /**
@@ -35,7 +42,7 @@ public record WebListener(
         ServerSocketChannel channel, List<String> hosts, int port, boolean local) {
     private static final int THREADS = 8;
     private static final int BACKLOG = 256;
-    private static final int HTTP_PORT = 80;
+    private static final Set<Integer> DEFAULT_PORTS = Set.of(80, 443);
 
     public static WebListener open(InetSocketAddress where) throws IOException {
         if (where.isUnresolved()) {
@@ -65,7 +72,7 @@ public record WebListener(
     boolean acceptsHost(String authority) {
         var name = authority.toLowerCase(Locale.ROOT);
         return hosts.stream().anyMatch(host -> name.equals(host + ":" + port))
-                || (port == HTTP_PORT && hosts.contains(name));
+                || (DEFAULT_PORTS.contains(port) && hosts.contains(name));
     }
 
     private static String bindError(InetSocketAddress where, IOException cause) throws IOException {
@@ -125,10 +132,16 @@ public record WebListener(
 
     /** A server for this socket, not yet started. Each request has a virtual thread. */
     public Javalin javalin(Duration idleTimeout, Consumer<JavalinConfig> routes) {
+        return javalin(idleTimeout, Optional.empty(), routes);
+    }
+
+    Javalin javalin(
+            Duration idleTimeout, Optional<SSLContext> tls, Consumer<JavalinConfig> routes) {
         return Javalin.create(
                 config -> {
                     quiet(config);
-                    config.jetty.addConnector((server, http) -> connect(server, http, idleTimeout));
+                    config.jetty.addConnector(
+                            (server, http) -> connect(server, http, idleTimeout, tls));
                     routes.accept(config);
                 });
     }
@@ -152,9 +165,17 @@ public record WebListener(
                                 (_, response, done) -> SecurityHeaders.sendError(response, done)));
     }
 
-    private ServerConnector connect(Server server, HttpConfiguration http, Duration timeout) {
+    private ServerConnector connect(
+            Server server, HttpConfiguration http, Duration timeout, Optional<SSLContext> tls) {
         http.setSendServerVersion(false);
-        var connector = new ServerConnector(server, 1, 1, new HttpConnectionFactory(http));
+        var layers = new ArrayList<ConnectionFactory>(List.of(new HttpConnectionFactory(http)));
+        if (tls.isPresent()) {
+            var context = new SslContextFactory.Server();
+            context.setSslContext(tls.get());
+            http.addCustomizer(new SecureRequestCustomizer(false)); // WebGuard checks the host
+            layers.addFirst(new SslConnectionFactory(context, "http/1.1"));
+        }
+        var connector = new ServerConnector(server, 1, 1, layers.toArray(ConnectionFactory[]::new));
         connector.setIdleTimeout(timeout.toMillis());
         try {
             connector.open(channel);

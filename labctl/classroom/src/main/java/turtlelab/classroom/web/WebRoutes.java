@@ -6,6 +6,8 @@ import io.javalin.http.Context;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
+import turtlelab.common.base.Json;
 
 /**
  * A routing table in which a path is registered by purpose and always gets the matching security
@@ -54,6 +56,28 @@ public final class WebRoutes {
                     guard.requireToken(http);
                     jsonHandler.handle(guard.body(http, MAX_BODY_BYTES), http);
                 });
+    }
+
+    /** A {@code POST} of the page itself that asks for a token; the route limits its callers. */
+    public void enter(String path, int maxBytes, JsonHandler jsonHandler) {
+        table.put(
+                path,
+                http -> {
+                    guard.requireMethod(http, "POST");
+                    guard.requireSameOrigin(http);
+                    jsonHandler.handle(guard.body(http, maxBytes), http);
+                });
+    }
+
+    /** The request's bearer token; empty without one. */
+    public static String tokenOf(Context http) {
+        var header = Objects.requireNonNullElse(http.header("Authorization"), "");
+        return header.startsWith("Bearer ") ? header.substring("Bearer ".length()) : "";
+    }
+
+    /** Responds with this value as JSON. */
+    public static void sendJson(Context http, Object value) {
+        http.contentType("application/json; charset=utf-8").result(Json.write(value));
     }
 
     /** A {@code POST} of a program, never of a browser; the route itself checks who calls. */

@@ -3,7 +3,8 @@
 
 import { change, Refusal } from "../web/server.js";
 import { byId, element, write } from "../web/text.js";
-import { actions, listOffers } from "./teacher-actions.js";
+import { showLink } from "./invitation.js";
+import { actions, listOffers, showAgenda } from "./teacher-actions.js";
 import { showPredictions } from "./predictions.js";
 import { Table } from "./table.js";
 import { byLesson, summary } from "./seat-format.js";
@@ -15,9 +16,12 @@ let heard = new Date();
 
 /**
  * @param {{address: string, code: string, seats: import("./seat-format.js").Seat[],
- *   predictions: import("./predictions.js").Tally[], offers: {kind: string, name: string}[]}} room
+ *   predictions: import("./predictions.js").Tally[], offers: {kind: string, name: string}[],
+ *   agenda: import("./teacher-actions.js").AgendaRow[], link: string, qr: string[]}} room
  */
-function show({ address, code, seats, predictions, offers }) {
+function show({ address, code, seats, predictions, offers, agenda, link, qr }) {
+  showLink(link, qr);
+  showAgenda(agenda);
   write(byId("address"), address);
   write(byId("code"), code);
   write(byId("summary"), summary(seats));

@@ -16,7 +16,7 @@
  * @property {boolean} hand
  * @property {number} handSeconds
  * @property {string} question
- * @property {{labSeat: number, failingCheck: string,
+ * @property {{labSeat: number, failingCheck: string, view?: string,
  *   incidents: {name: string, state: string, points: number, minutes: number}[]}} details
  */
 

@@ -5,9 +5,15 @@ import { element, write } from "../web/text.js";
 import { length, who } from "./seat-format.js";
 
 /** @typedef {import("./seat-format.js").Seat} Seat */
-/** @typedef {Record<"lower" | "say" | "reset" | "dismiss", (seat: Seat) => void>} Actions */
+/** @typedef {Record<keyof typeof LABELS, (seat: Seat) => void>} Actions */
 
-const LABELS = { say: "Message", reset: "Reset", dismiss: "Dismiss", lower: "Lower hand" };
+const LABELS = {
+  view: "View",
+  say: "Message",
+  reset: "Reset",
+  dismiss: "Dismiss",
+  lower: "Lower hand",
+};
 
 /** A line for the seat, and one each for its failing check and its raised hand. */
 class Row {
@@ -87,7 +93,7 @@ class Row {
   /** @param {Seat} seat */
   offer(seat) {
     for (const button of this.buttons) {
-      button.hidden = seat.state === "left";
+      button.hidden = seat.state === "left" || (button.value === "view" && !seat.details.view);
       button.disabled = button.value === "reset" && (!seat.lesson || seat.state === "away");
       button.setAttribute("aria-label", `${button.textContent}: ${who(seat)}`);
     }

@@ -7,7 +7,12 @@ import { count, who } from "./seat-format.js";
 
 /** @typedef {import("./seat-format.js").Seat} Seat */
 
+/** @typedef {{time: string, offer: {kind: string, name: string}, current: boolean}} AgendaRow */
+
 const EVERYBODY = 0;
+const ASKED = "They are asked, unless they have allowed it.";
+const KEPT = "Sharing stops; their lab keeps running.";
+const REMOVED = "Their lab and progress are deleted.";
 const text = /** @type {HTMLInputElement} */ (byId("text"));
 const offers = /** @type {HTMLSelectElement} */ (byId("offers"));
 const dialog = /** @type {HTMLDialogElement} */ (byId("sure"));
@@ -65,6 +70,23 @@ export function listOffers(all) {
   offers.append(...all.map(({ kind, name }) => element("option", {}, `${kind} ${name}`)));
 }
 
+/** @param {AgendaRow[]} rows the same items for as long as the room is open */
+export function showAgenda(rows) {
+  byId("plan").hidden = rows.length === 0;
+  if (byId("agenda").childElementCount === 0) {
+    byId("agenda").append(...rows.map(({ time, offer: { kind, name } }, i) => {
+      const label = `${time} ${kind === "lesson" ? name : kind}`; // this page may be projected
+      const button = element("button", { type: "button", title: name }, label);
+      button.onclick = () =>
+        give("next", { item: i + 1 }, ({ seats }) => `Sent ${label} to ${count(seats, "seat")}.`);
+      return element("li", {}, button);
+    }));
+  }
+  byId("agenda").querySelectorAll("button").forEach((button, i) => {
+    button.ariaPressed = String(rows[i]?.current);
+  });
+}
+
 function save() {
   give("export", {}, ({ csv }) => {
     // Without a BOM some spreadsheets do not take the file for UTF-8.
@@ -77,16 +99,17 @@ function save() {
 
 /** @type {import("./table.js").Actions} */
 export const actions = {
+  view: (seat) => void window.open(seat.details.view, "_blank", "noopener"),
   say: address,
   lower: (seat) => give("lower", { seat: seat.seat }, () => `Lowered the hand of ${who(seat)}.`),
   reset: (seat) =>
     ifSure(
       "Reset",
-      `Reset ${seat.lesson} for ${who(seat)}? They are asked, unless they have allowed it.`,
+      `Reset ${seat.lesson} for ${who(seat)}? ${seat.details.view ? "" : ASKED}`,
       () => give("reset", { seat: seat.seat }, () => `Sent the reset to ${who(seat)}.`),
     ),
   dismiss: (seat) =>
-    ifSure("Dismiss", `Dismiss ${who(seat)}? Sharing stops; their lab keeps running.`, () =>
+    ifSure("Dismiss", `Dismiss ${who(seat)}? ${seat.details.view ? REMOVED : KEPT}`, () =>
       give("dismiss", { seat: seat.seat, reason: "" }, () => `Dismissed ${who(seat)}.`),
     ),
 };
@@ -98,7 +121,9 @@ byId("saying").onsubmit = (event) => {
 byId("offering").onsubmit = (event) => {
   event.preventDefault();
   const [kind, name] = offers.value.split(" ");
-  give("offer", { kind, name }, ({ seats }) => `Offered ${name} to ${count(seats, "seat")}.`);
+  const engine = /** @type {HTMLSelectElement} */ (byId("engine")).value;
+  give("offer", { kind, name, engine }, ({ seats }) =>
+    `Offered ${name} to ${count(seats, "seat")}.`);
 };
 byId("to-all").onclick = () => address();
 byId("export").onclick = save;

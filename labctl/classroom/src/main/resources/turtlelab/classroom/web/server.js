@@ -1,6 +1,9 @@
 // @ts-check
 // How a page calls its server. The token leaves the address bar at once and lives for the tab.
 
+/** Where a hosted seat's token is kept, so that a closed tab returns to it. */
+export const SEAT_TOKEN = "seat-token";
+
 function keepToken() {
   const given = new URLSearchParams(location.hash.slice(1)).get("token");
   if (given === null) return false;
@@ -50,7 +53,7 @@ export async function change(path, body) {
  */
 async function call(path, request) {
   const headers = new Headers(request.headers);
-  const token = sessionStorage.getItem("token");
+  const token = sessionStorage.getItem("token") ?? localStorage.getItem(SEAT_TOKEN);
   if (token) headers.set("Authorization", `Bearer ${token}`);
   const answer = await fetch(path, { ...request, headers });
   if (!answer.ok) throw new Refusal(await answer.text());

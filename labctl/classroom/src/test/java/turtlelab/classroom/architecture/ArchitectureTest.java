@@ -10,6 +10,7 @@ class ArchitectureTest implements LayeringRules {
     private static final PackageLayers LAYERS =
             PackageLayers.of(
                     "turtlelab.classroom.",
+                    List.of("host"),
                     List.of("page", "room"),
                     List.of("web", "lesson", "journal"),
                     List.of("incident"),
@@ -23,7 +24,7 @@ class ArchitectureTest implements LayeringRules {
 
     @Test
     void onlyPagesKnowTheirServer() {
-        LAYERS.only(List.of("page", "room", "web"), "io.javalin..", "org.eclipse.jetty..")
+        LAYERS.only(List.of("host", "page", "room", "web"), "io.javalin..", "org.eclipse.jetty..")
                 .check(LAYERS.classes());
     }
 }

@@ -7,7 +7,6 @@ import static turtlelab.classroom.page.ViewServerTest.KILL;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,8 +33,7 @@ class EventStreamsTest {
     @Test
     void beyondLoopbackReadingNeedsTheTokenToo() throws IOException {
         try (var server =
-                ViewServer.start(
-                        new InetSocketAddress(0), feed, hands, () -> Path.of("no-recording"))) {
+                ViewServer.start(new InetSocketAddress(0), ViewBackends.of(feed, hands))) {
             var address = server.address();
             var events = new RawPageRequest(address, "GET", "/events");
 
@@ -47,12 +45,12 @@ class EventStreamsTest {
 
     @Test
     void aClosedServerFreesItsPortAndItsTokenIsWorthNothingThere() throws IOException {
-        var first = ViewServer.start(ANY_PORT, feed, hands, () -> Path.of("no-recording"));
+        var first = ViewServer.start(ANY_PORT, ViewBackends.of(feed, hands));
         var old = first.address();
         first.close();
 
         var samePort = new InetSocketAddress(ANY_PORT.getAddress(), old.getPort());
-        try (var _ = ViewServer.start(samePort, feed, hands, () -> Path.of("no-recording"))) {
+        try (var _ = ViewServer.start(samePort, ViewBackends.of(feed, hands))) {
             assertThat(RawPageRequest.change(old, "/do", KILL).response().status()).isEqualTo(401);
         }
     }
@@ -60,7 +58,7 @@ class EventStreamsTest {
     @Test
     void oneReaderTooManyIsToldWhatToDo() throws IOException {
         var sockets = new ArrayList<Socket>();
-        try (var server = ViewServer.start(ANY_PORT, feed, hands, () -> Path.of("no-recording"))) {
+        try (var server = ViewServer.start(ANY_PORT, ViewBackends.of(feed, hands))) {
             var events = new RawPageRequest(server.address(), "GET", "/events");
             while (sockets.size() < EventStreams.MAX_READERS) {
                 sockets.add(events.send());
@@ -84,11 +82,7 @@ class EventStreamsTest {
         var eventStreams = new EventStreams(feed, now::get);
         try (var server =
                 ViewServer.start(
-                        ANY_PORT,
-                        eventStreams,
-                        hands,
-                        () -> Path.of("no-recording"),
-                        PageServer.IDLE_TIMEOUT)) {
+                        ANY_PORT, ViewBackends.of(eventStreams, hands), PageServer.IDLE_TIMEOUT)) {
             now.set(Instant.EPOCH.plusSeconds(3600));
             assertThat(server.idleTime()).isEqualTo(Duration.ofHours(1));
 
@@ -122,9 +116,7 @@ class EventStreamsTest {
         try (var server =
                         ViewServer.start(
                                 ANY_PORT,
-                                eventStreams,
-                                hands,
-                                () -> Path.of("no-recording"),
+                                ViewBackends.of(eventStreams, hands),
                                 Duration.ofSeconds(2));
                 var _ = new RawPageRequest(server.address(), "GET", "/events").send()) {
             assertThat(left.await(TestTimeouts.seconds(60), TimeUnit.SECONDS)).isTrue();

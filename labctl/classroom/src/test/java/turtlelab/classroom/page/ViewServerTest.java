@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,7 +32,7 @@ class ViewServerTest {
     private final URI address;
 
     ViewServerTest() throws IOException {
-        server = ViewServer.start(ANY_PORT, feed, executor, () -> Path.of("no-recording"));
+        server = ViewServer.start(ANY_PORT, ViewBackends.of(feed, executor));
         address = server.address();
     }
 
@@ -57,10 +56,7 @@ class ViewServerTest {
     void aPortInUseIsReportedWithAFix() {
         var taken = new InetSocketAddress(ANY_PORT.getAddress(), address.getPort());
 
-        assertThatThrownBy(
-                        () ->
-                                ViewServer.start(
-                                        taken, feed, executor, () -> Path.of("no-recording")))
+        assertThatThrownBy(() -> ViewServer.start(taken, ViewBackends.of(feed, executor)))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("port " + address.getPort() + " of ")
                 .hasMessageContaining("--port");

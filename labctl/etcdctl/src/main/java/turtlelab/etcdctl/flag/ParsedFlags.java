@@ -45,6 +45,11 @@ public final class ParsedFlags {
         values.putIfAbsent(name, value);
     }
 
+    /** The values by the long names of their flags. */
+    public Map<String, String> values() {
+        return Map.copyOf(values);
+    }
+
     public boolean has(String name) {
         return values.containsKey(name);
     }

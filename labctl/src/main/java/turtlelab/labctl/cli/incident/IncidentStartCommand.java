@@ -67,6 +67,12 @@ final class IncidentStartCommand implements Callable<Integer> {
     private boolean random;
 
     @Option(
+            names = "--draw",
+            paramLabel = "N",
+            description = "Like --random, but everybody with this number gets the same incident.")
+    private @Nullable Long draw;
+
+    @Option(
             names = "--replace",
             description = "Delete the lab's data whatever it holds, and drop an open incident.")
     private boolean replace;
@@ -77,11 +83,12 @@ final class IncidentStartCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var console = new IncidentConsole(options, json);
-        var wanted =
+        var all =
                 name.isEmpty()
                         ? console.finder().catalog(Optional.empty()).sources()
                         : console.finder().select(name, Optional.ofNullable(member));
-        if (random && wanted.size() == 1) {
+        var wanted = draw == null ? all : List.of(all.get(IncidentLauncher.draw(draw, all.size())));
+        if (random && all.size() == 1) {
             throw OptionValues.invalid("name an incident or pass --random, not both");
         }
         var existing =
@@ -112,7 +119,7 @@ final class IncidentStartCommand implements Callable<Integer> {
             progress.note("Creating the turtles and setting up the incident.");
             launcher.start(
                     console.finder().localize(possible.get(chance.nextInt(possible.size()))),
-                    wanted.size() > 1);
+                    draw != null || all.size() > 1);
         }
         console.status();
         return ExitCodes.OK;

@@ -14,12 +14,12 @@ import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.teach.lesson.LessonHost;
 
 /** An adapter that gives lessons access to this run of labctl. */
-final class CliLessonContext implements LessonHost {
+public final class CliLessonContext implements LessonHost {
     private final LabOptions options;
     private final LabFolder folder;
     private Optional<LiveLab> lab = Optional.empty();
 
-    CliLessonContext(LabOptions options) {
+    public CliLessonContext(LabOptions options) {
         this.options = options;
         folder = options.folder();
     }

@@ -2,7 +2,9 @@ package turtlelab.labctl.cli.lifecycle;
 
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -18,6 +20,9 @@ import turtlelab.labctl.doctor.Doctor;
 import turtlelab.labctl.doctor.report.BugReport;
 import turtlelab.labctl.doctor.report.ReportFile;
 import turtlelab.labctl.lab.preflight.Diagnostic;
+import turtlelab.labctl.lab.preflight.ResourceCheck;
+import turtlelab.labctl.teach.agenda.AgendaCheck;
+import turtlelab.labctl.teach.agenda.AgendaPlan;
 
 /** {@code labctl doctor}. */
 @Command(
@@ -30,6 +35,7 @@ import turtlelab.labctl.lab.preflight.Diagnostic;
             "%nExamples:",
             "  labctl doctor",
             "  labctl doctor --engine etcd --nodes 5",
+            "  labctl doctor --agenda full-day --seats 20",
             "  labctl doctor --json",
             "  labctl doctor --report"
         })
@@ -53,15 +59,40 @@ public final class DoctorCommand implements Callable<Integer> {
                             + " path, and exits with 0 even if there is a problem.")
     private @Nullable String report;
 
+    @Option(
+            names = "--agenda",
+            paramLabel = "FILE",
+            description =
+                    "Also check that each item of this agenda can run: a file, half-day or"
+                            + " full-day.")
+    private @Nullable String agenda;
+
+    @Option(
+            names = "--seats",
+            paramLabel = "N",
+            description = "With --agenda: the seats that this machine is to host (default: 1).")
+    private @Nullable Integer seats;
+
     @Override
     public Integer call() throws InterruptedException {
+        if (agenda == null ? seats != null : report != null) {
+            throw OptionValues.invalid("--seats needs --agenda, and --agenda excludes --report");
+        }
         if (report != null) {
             writeReport(report);
             return ExitCodes.OK;
         }
         var session = options.session();
         var lab = options.planned(count.value());
-        var findings = new Doctor(lab, session.environment()).examine();
+        var findings = new ArrayList<>(new Doctor(lab, session.environment()).examine());
+        if (agenda != null) {
+            var programs = session.context().programLocator();
+            int wanted = Objects.requireNonNullElse(seats, 1);
+            OptionValues.atLeast(1, "--seats", wanted);
+            findings.addAll(
+                    new AgendaCheck(AgendaPlan.load(agenda, session.folder(), programs), programs)
+                            .examine(wanted, new ResourceCheck(lab).availableMemory()));
+        }
         long problems = findings.stream().filter(Diagnostic::isProblem).count();
         var out = session.streams().out();
         if (json) {

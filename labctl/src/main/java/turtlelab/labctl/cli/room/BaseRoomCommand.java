@@ -11,6 +11,7 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.teach.agenda.AgendaPlan;
 
 /** The base class of the room commands: finds their folder, and maps rejections to errors. */
 abstract class BaseRoomCommand implements Callable<Integer> {
@@ -53,6 +54,11 @@ abstract class BaseRoomCommand implements Callable<Integer> {
     /** Sends the teacher's command to the room that is open here. */
     final TeacherCommand.Done send(TeacherCommand command) {
         return room().send(command, TeacherCommand.Done.class).orElseThrow(this::closed);
+    }
+
+    final AgendaPlan loadAgenda(String name) {
+        return AgendaPlan.load(
+                name, options.session().folder(), options.session().context().programLocator());
     }
 
     final LabException closed() {

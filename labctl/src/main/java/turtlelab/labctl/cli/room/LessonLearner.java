@@ -32,7 +32,9 @@ final class LessonLearner implements RoomLearner {
     @Override
     public SeatMessage.At progress() {
         var version = LabctlVersion.get();
-        var progress = store.progress();
+        // An incident that has replaced the lesson's lab ends the work on that lesson.
+        var progress =
+                store.progress().filter(_ -> !ProgressStore.isReplacedByIncident(options.folder()));
         return progress.map(it -> progress(it, version))
                 .orElse(SeatMessage.At.nothing(version))
                 .with(details(progress));

@@ -34,7 +34,7 @@ final class LessonPlans {
         return BuiltInLessons.incidents(session.context().programLocator()).names();
     }
 
-    private static LessonOutline outline(Lesson lesson) {
+    static LessonOutline outline(Lesson lesson) {
         var questions = new HashMap<Integer, LessonOutline.Question>();
         for (int i = 1; i <= lesson.steps().size(); i++) {
             int step = i;

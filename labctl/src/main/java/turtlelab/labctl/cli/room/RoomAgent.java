@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import turtlelab.classroom.room.learner.RoomMembership;
 import turtlelab.classroom.room.learner.SeatFolder;
-import turtlelab.classroom.room.roster.RoomOffer;
 import turtlelab.classroom.room.teacher.RoomFolder;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LabException;
@@ -80,8 +79,11 @@ public final class RoomAgent {
         new IncidentSource(lab)
                 .current()
                 .filter(it -> it.ended().isEmpty())
-                .map(it -> RoomOffer.ofIncident(it.name()).message())
-                .filter(store.notice().orElse("")::endsWith)
+                .filter(
+                        _ ->
+                                store.notice()
+                                        .orElse("")
+                                        .matches("(?s).*`labctl incident start [^`]*`"))
                 .ifPresent(_ -> store.dropNotice());
     }
 

@@ -14,6 +14,7 @@ import turtlelab.classroom.room.teacher.TeacherCommand;
         footer = {
             "%nExamples:",
             "  labctl room offer lesson first-cluster",
+            "  labctl room offer lesson backup --engine etcd",
             "  labctl room offer incident molasses"
         })
 final class RoomOfferCommand extends BaseRoomCommand {
@@ -28,7 +29,14 @@ final class RoomOfferCommand extends BaseRoomCommand {
 
     @Override
     void run() {
-        var done = send(new TeacherCommand.Offer(kind, name));
+        var done =
+                send(
+                        new TeacherCommand.Offer(
+                                kind,
+                                name,
+                                options.requestedEngine()
+                                        .map(_ -> options.engineChoice().toString())
+                                        .orElse("")));
         print("Offered %s to %s.".formatted(name, seats(done.seats())));
     }
 }

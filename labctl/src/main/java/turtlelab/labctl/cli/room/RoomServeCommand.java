@@ -3,8 +3,11 @@ package turtlelab.labctl.cli.room;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.classroom.room.message.RoomAddress;
 import turtlelab.classroom.room.roster.RoomRoster;
@@ -15,6 +18,7 @@ import turtlelab.drivers.exec.CtrlCHandler;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.view.BrowserOpener;
+import turtlelab.labctl.teach.agenda.AgendaPlan;
 
 /** {@code labctl room serve}. */
 @Command(
@@ -26,6 +30,7 @@ import turtlelab.labctl.cli.view.BrowserOpener;
         footer = {
             "%nExamples:",
             "  labctl room serve --listen 192.168.1.20",
+            "  labctl room serve --host-labs --agenda half-day --listen 192.168.1.20",
             "  labctl room serve --forget"
         })
 final class RoomServeCommand extends BaseRoomCommand {
@@ -47,24 +52,42 @@ final class RoomServeCommand extends BaseRoomCommand {
     @Option(names = "--no-open", description = "Only print the page's address.")
     private boolean noOpen;
 
+    @Option(
+            names = "--agenda",
+            paramLabel = "FILE",
+            description = "The plan of the class: a file, half-day or full-day.")
+    private @Nullable String agenda;
+
+    @Option(
+            names = "--host-labs",
+            description = "Run each participant's lab here, and print one link for their browsers.")
+    private boolean hostsLabs;
+
+    @Mixin private final HostingOptions hosting = new HostingOptions();
+
     @Override
     void run() throws InterruptedException {
+        if (hosting.isGiven() && !hostsLabs) {
+            throw OptionValues.invalid(
+                    "--seats, --class-port, --cert, --key, --public-url and --idle-after need"
+                            + " --host-labs");
+        }
+        var plan = Optional.ofNullable(agenda).map(this::loadAgenda);
         var address = address();
         room().show().ifPresent(RoomServeCommand::refuseSecond);
-        var store = forget ? RosterStore.none() : room().store();
-        var plans = LessonPlans.plans(options.session());
-        var roster =
-                new RoomRoster(
-                        store,
-                        plans,
-                        LessonPlans.incidents(options.session()),
-                        InstantSource.system(),
-                        new SecureRandom());
+        var roster = createRoster(plan);
         try (var _ =
                         CtrlCHandler.interruptsThisThread(
-                                () -> printErr("Closing the room. All labs keep running."));
+                                () ->
+                                        printErr(
+                                                hostsLabs
+                                                        ? "Closing the room, and taking its labs"
+                                                                + " down."
+                                                        : "Closing the room. All labs keep"
+                                                                + " running."));
                 var _ = (Cleanup) agent()::removeIfEmpty;
                 var server = open(address, roster);
+                var _ = hostsLabs ? host(server, roster, plan) : null;
                 var browser = new BrowserOpener(options.session())) {
             if (forget) {
                 room().roster().delete();
@@ -76,6 +99,39 @@ final class RoomServeCommand extends BaseRoomCommand {
             server.runUntilIdle(this::printErr);
             printErr("No requests for an hour: closing the room.");
         }
+    }
+
+    private RoomRoster createRoster(Optional<AgendaPlan> plan) {
+        var outlines = LessonPlans.plans(options.session());
+        plan.stream()
+                .flatMap(it -> it.entries().stream())
+                .filter(AgendaPlan.Entry::isOwn)
+                .flatMap(it -> it.lessons().stream())
+                .filter(it -> !it.isIncident())
+                .forEach(it -> outlines.put(it.name(), LessonPlans.outline(it)));
+        var roster =
+                new RoomRoster(
+                        forget ? RosterStore.none() : room().store(),
+                        outlines,
+                        LessonPlans.incidents(options.session()),
+                        InstantSource.system(),
+                        new SecureRandom());
+        // The code outlives a restart, and so does the draw of a random incident.
+        plan.ifPresent(it -> roster.setAgenda(it.toRows(roster.code().hashCode())));
+        return roster;
+    }
+
+    private HostingOptions.HostedClass host(
+            RoomServer server, RoomRoster roster, Optional<AgendaPlan> plan) {
+        var hosted =
+                hosting.open(
+                        options,
+                        Objects.requireNonNullElse(listen, options.session().host()),
+                        server.address(),
+                        roster.code(),
+                        plan.flatMap(AgendaPlan::pack));
+        roster.setLink(hosted.server().link());
+        return hosted;
     }
 
     /** The last step of closing, which Ctrl-C must wait for. */
@@ -113,9 +169,15 @@ final class RoomServeCommand extends BaseRoomCommand {
     }
 
     private void announce(RoomServer server, RoomRoster roster) {
-        print(invitation(server.address().toString(), roster.code()));
+        if (!hostsLabs) {
+            print(invitation(server.address().toString(), roster.code()));
+        }
         print("Your own page: " + server.page());
-        if (server.address().host().isLoopbackAddress()) {
+        if (hostsLabs) {
+            printErr(
+                    "Further machines run: labctl room host %s --code %s"
+                            .formatted(server.address(), roster.code()));
+        } else if (server.address().host().isLoopbackAddress()) {
             printErr(
                     "Only this machine can join. For others use --listen ADDRESS"
                             + addressHint()

@@ -44,7 +44,12 @@ final class RoomShowCommand extends BaseRoomCommand {
         } else if (json) {
             print(Json.write(shown));
         } else {
-            open.ifPresent(it -> print(invitation(it.address(), it.code())));
+            open.ifPresent(
+                    it ->
+                            print(
+                                    it.link().isEmpty()
+                                            ? invitation(it.address(), it.code())
+                                            : "Participants open: " + it.link()));
             table(rows).forEach(this::print);
             rows.stream().flatMap(RoomShowCommand::remarks).forEach(this::print);
             shown.predictions().forEach(this::printTally);
@@ -80,7 +85,8 @@ final class RoomShowCommand extends BaseRoomCommand {
             throw closed();
         }
         printErr("The room is closed. This is what it has stored.");
-        return new TeacherCommand.Shown("", "", rows, roster.predictions(), List.of());
+        return new TeacherCommand.Shown(
+                "", "", rows, roster.predictions(), List.of(), List.of(), "", List.of());
     }
 
     private List<String> table(List<RosterRow> rows) {

@@ -57,6 +57,7 @@ public final class LabOptions {
     private @Nullable EngineChoice engine;
 
     private @Nullable CliSession explicitSession;
+    private @Nullable CommandInterpreter explicitRoot;
     private boolean hasWarned;
 
     @Spec(Spec.Target.MIXEE)
@@ -69,6 +70,14 @@ public final class LabOptions {
         boolean exists = options.folder().isRecorded() || options.location().machines().isPresent();
         options.hasWarned = true;
         return exists ? options.find() : Optional.empty();
+    }
+
+    /** The options of no command line, for the lab of another session. */
+    public LabOptions in(CliSession session) {
+        var options = new LabOptions();
+        options.explicitSession = session;
+        options.explicitRoot = invoker();
+        return options;
     }
 
     /** This run of labctl. */
@@ -97,8 +106,8 @@ public final class LabOptions {
     }
 
     /** The invoker for other commands. */
-    public CommandInvoker invoker() {
-        return (CommandInvoker) root();
+    public CommandInterpreter invoker() {
+        return explicitRoot != null ? explicitRoot : (CommandInterpreter) root();
     }
 
     private Object root() {

@@ -12,8 +12,11 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import turtlelab.classroom.page.ViewBackend;
 import turtlelab.classroom.page.ViewServer;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.cli.console.CommandBox;
+import turtlelab.labctl.cli.console.CommandGate;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
@@ -104,7 +107,8 @@ public final class ViewCommand implements Callable<Integer> {
     private void serve(ViewSession view) throws InterruptedException {
         var session = options.session();
         var host = host();
-        try (var server = listen(host, view);
+        try (var box = new CommandBox(options, CommandGate.OPEN, CommandBox.createLog());
+                var server = listen(host, view.toBackend(box));
                 var browser = new BrowserOpener(session)) {
             session.streams().out().println(server.address());
             view.begin();
@@ -136,7 +140,7 @@ public final class ViewCommand implements Callable<Integer> {
         }
     }
 
-    private ViewServer listen(InetAddress host, ViewSession view) {
+    private ViewServer listen(InetAddress host, ViewBackend view) {
         if (port == null) {
             try {
                 return listen(host, DEFAULT_PORT, view);
@@ -151,10 +155,10 @@ public final class ViewCommand implements Callable<Integer> {
         return listen(host, port, view);
     }
 
-    private static ViewServer listen(InetAddress host, int port, ViewSession view) {
+    private static ViewServer listen(InetAddress host, int port, ViewBackend view) {
         try {
             var where = new InetSocketAddress(host, port);
-            return ViewServer.start(where, view.journal(), view.actions(), view::recordingFile);
+            return ViewServer.start(where, view);
         } catch (IOException e) {
             throw new LabException(
                     LabException.Kind.UNAVAILABLE, String.valueOf(e.getMessage()), e);

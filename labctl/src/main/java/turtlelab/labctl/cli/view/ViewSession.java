@@ -12,12 +12,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import turtlelab.classroom.action.CommandConsole;
 import turtlelab.classroom.journal.EventJournal;
 import turtlelab.classroom.journal.EventLogFile;
 import turtlelab.classroom.journal.RunRecording;
+import turtlelab.classroom.page.ViewBackend;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.StdStreams;
+import turtlelab.labctl.cli.console.TypedCommandRunner;
+import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.Terminal;
@@ -29,13 +33,14 @@ import turtlelab.labctl.teach.view.LabActionExecutor;
 import turtlelab.labctl.teach.view.source.LabMonitor;
 
 /** One run of {@code labctl view}: it observes a lab, and decides when to exit. */
-final class ViewSession implements AutoCloseable {
+public final class ViewSession implements AutoCloseable {
     private static final Duration HEARTBEAT = Duration.ofSeconds(1);
 
     /** Bridges the gap between a {@code down} and an immediate {@code up}. */
     private static final Duration GRACE = Duration.ofSeconds(5);
 
     private final LabOptions options;
+    private final Optional<TypedCommandRunner> confined;
     private final Clock time;
     private final Optional<Deadline> end;
     private final EventJournal journal;
@@ -47,7 +52,14 @@ final class ViewSession implements AutoCloseable {
     private Optional<Long> lastInUse = Optional.empty();
 
     ViewSession(LabOptions options, Optional<Duration> limit) {
+        this(options, limit, Optional.empty());
+    }
+
+    /** A view whose buttons are confined by this runner, if there is one. */
+    public ViewSession(
+            LabOptions options, Optional<Duration> limit, Optional<TypedCommandRunner> confined) {
         this.options = options;
+        this.confined = confined;
         var _ = options.find(); // fail early on a bad option or a damaged record
         time = options.session().context().time();
         end = limit.map(it -> Deadline.in(it, time));
@@ -67,7 +79,7 @@ final class ViewSession implements AutoCloseable {
     }
 
     /** Starts observing, which keeps a small machine busy for a moment. */
-    void begin() {
+    public void begin() {
         var folder = options.folder();
         var sources =
                 List.of(
@@ -81,12 +93,8 @@ final class ViewSession implements AutoCloseable {
         return journal;
     }
 
-    LabActionExecutor actions() {
-        return actions;
-    }
-
-    Path recordingFile() {
-        return recordingFile.get();
+    public ViewBackend toBackend(CommandConsole console) {
+        return new ViewBackend(journal, actions, console, recordingFile);
     }
 
     boolean isOver() {
@@ -118,6 +126,15 @@ final class ViewSession implements AutoCloseable {
     private LabActionExecutor.RunResult run(List<String> args) {
         var output = new ByteArrayOutputStream();
         var print = new PrintStream(output, true, UTF_8);
+        if (confined.isPresent()) {
+            try {
+                return new LabActionExecutor.RunResult(
+                        confined.get().runAction(args, print), output.toString(UTF_8));
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                return new LabActionExecutor.RunResult(ExitCodes.INTERRUPTED, "");
+            }
+        }
         var session = options.session();
         var environment = new HashMap<>(session.environment());
         environment.keySet().removeIf(it -> it.matches("ETCDCTL_(ENDPOINTS|API)"));

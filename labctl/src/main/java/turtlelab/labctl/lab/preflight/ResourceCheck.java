@@ -62,7 +62,7 @@ public record ResourceCheck(Engine engine, String heap, Path folder, Path proc) 
      * @param heaps how many full heaps must fit into the machine
      */
     public Diagnostic memory(int nodes, int heaps) {
-        var available = meminfo("MemAvailable:");
+        var available = availableMemory();
         if (available.isEmpty()) {
             return Diagnostic.note("memory: unknown on this system (no /proc)", "");
         }
@@ -85,6 +85,11 @@ public record ResourceCheck(Engine engine, String heap, Path folder, Path proc) 
     }
 
     /** The free bytes, and the minimum and recommended bytes per node. */
+    /** The bytes that new processes can use without swapping; empty where that is unknown. */
+    public OptionalLong availableMemory() {
+        return meminfo("MemAvailable:");
+    }
+
     private record Need(int nodes, long free, long minimum, long enough) {}
 
     private static Diagnostic enough(String what, Need need, String fix) {

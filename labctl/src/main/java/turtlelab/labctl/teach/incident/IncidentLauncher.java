@@ -2,6 +2,7 @@ package turtlelab.labctl.teach.incident;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import turtlelab.classroom.incident.IncidentAttempt;
 import turtlelab.classroom.lesson.IncidentRoles;
@@ -56,5 +57,10 @@ public record IncidentLauncher(LessonHost host, LessonTarget target, RandomGener
                 store.discard();
             }
         }
+    }
+
+    /** The index, among so many incidents, that a number stands for. */
+    public static int draw(long number, int count) {
+        return new SplittableRandom(number).nextInt(count);
     }
 }

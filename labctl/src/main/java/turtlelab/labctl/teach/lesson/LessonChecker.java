@@ -59,6 +59,11 @@ public final class LessonChecker {
         this.locator = programLocator;
     }
 
+    /** Whether a lesson has created the lab in this folder. */
+    public static boolean ownsLab(LabFolder folder) {
+        return folder.saved(OWNER_KEY).isPresent();
+    }
+
     /** Checks the step and records it if met; empty if no lesson is active. */
     public Optional<LessonSession> check() throws InterruptedException {
         var progress = store.progress();

@@ -137,6 +137,35 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
                 .findFirst();
     }
 
+    /** The fix if its nodes run an etcd that is not installed; a start would offer the download. */
+    public Optional<String> findMissingEtcd() {
+        return Optional.of(
+                        "there is no such etcd: run `labctl tools install %s`"
+                                .formatted(target.choice().binary().orElse("etcd@3.5")))
+                .filter(_ -> runsEtcd() && etcd().isEmpty());
+    }
+
+    /** The programs of other projects that it needs, as far as they are installed. */
+    public List<Path> realPrograms() {
+        var all = new ArrayList<Path>();
+        if (lesson.setups().anyMatch(it -> target.engineOf(it) == Engine.ETCD)) {
+            for (var etcd :
+                    Stream.concat(etcd().stream(), newerEtcd().map(EtcdBinary::path).stream())
+                            .toList()) {
+                Stream.of("etcd", "etcdctl", "etcdutl")
+                        .map(etcd::resolveSibling)
+                        .filter(it -> Files.isExecutable(it) && !ProgramLocator.isBundled(it))
+                        .forEach(all::add);
+            }
+        }
+        if (lesson.needs().contains(LessonRequirement.KUBERNETES)) {
+            Stream.of("kube-apiserver", "kubectl")
+                    .flatMap(it -> locator.onPath(it).stream())
+                    .forEach(all::add);
+        }
+        return all;
+    }
+
     /** An etcd and its next minor version; empty if the lesson needs none or one is missing. */
     private List<EtcdBinary> upgrade() {
         if (!lesson.needs().contains(LessonRequirement.ETCD_UPGRADE)) {

@@ -165,7 +165,9 @@ public final class ProgressStore {
 
     private void store(LessonProgress progress) {
         write(PROGRESS, json(progress));
-        if (progress.isFinished() && !finished().contains(progress.lesson())) {
+        if (progress.isFinished()
+                && progress.skipped() == 0
+                && !finished().contains(progress.lesson())) {
             write("finished", read("finished").orElse("") + progress.lesson() + "\n");
         }
     }
@@ -187,6 +189,12 @@ public final class ProgressStore {
     public static Path recordingOf(LabFolder folder) {
         var store = new ProgressStore(folder);
         return Files.exists(store.path.resolve(PROGRESS)) ? store.recording() : folder.recording();
+    }
+
+    /** Whether this lab is that of an incident which the current lesson has not asked for. */
+    public static boolean isReplacedByIncident(LabFolder folder) {
+        return new IncidentStore(folder).ownsLab()
+                && folder.saved(LessonChecker.OWNER_KEY).isEmpty();
     }
 
     /** For files that solutions write. */

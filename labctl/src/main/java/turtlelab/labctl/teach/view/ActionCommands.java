@@ -65,6 +65,7 @@ record ActionCommands(LabViewState view, Function<String, String> endpoints) {
             case LESSON_SOLVE -> line("lesson solve");
             case LESSON_RESET -> line("lesson reset");
             case LESSON_NEXT -> line("lesson next");
+            case ACCEPT_OFFER -> line(params.getFirst());
             case INCIDENT_START -> line("incident start", params.getFirst());
             case INCIDENT_START_ETCD -> line("incident start --engine etcd", params.getFirst());
             case INCIDENT_HINT -> line("incident hint");

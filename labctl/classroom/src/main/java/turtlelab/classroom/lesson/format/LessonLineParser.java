@@ -18,6 +18,8 @@ public final class LessonLineParser {
     private static final Pattern PIPED = Pattern.compile("printf '([^'%]*)' \\| (.*)");
     private static final Pattern CURL =
             Pattern.compile("curl -s (\\S+/(?:metrics|health|version))(?: \\| grep (\\w+))?");
+    private static final Pattern TYPED_CURL =
+            Pattern.compile("curl (?:-s )?([^-\\s]\\S*)(?: \\| grep (\\w+))?");
     private static final List<String> KINDS =
             List.of("run", "fails", "until", "background", "answer", "input", "input-kb");
     private static final int MAX_INPUT_KB = 2000;
@@ -32,6 +34,32 @@ public final class LessonLineParser {
         } catch (RefusedLineException _) {
             return Optional.empty();
         }
+    }
+
+    /**
+     * Parses a line of the command box, which its own policy has to check. A program's folder is
+     * ignored.
+     *
+     * @throws RefusedLineException if it would need a shell
+     */
+    public static LessonLine ofTyped(String text) {
+        var curl = TYPED_CURL.matcher(text);
+        if (curl.matches()) {
+            return new LessonLine.HttpGet(
+                    curl.group(1), Objects.requireNonNullElse(curl.group(2), ""));
+        }
+        var piped = PIPED.matcher(text);
+        var input = piped.matches() ? piped.group(1).replace("\\n", "\n") : "";
+        var command =
+                (piped.matches() ? piped.group(2) : text)
+                        .replaceAll("^time +| *&$", "")
+                        .replaceFirst("^\\S*/(?=(labctl|etcdctl|etcdutl) )", "");
+        var run =
+                new LessonLine.Run(
+                        args(command.matches("\\w+(ctl|utl)") ? command + " help" : command),
+                        false,
+                        input);
+        return text.startsWith("time ") ? new LessonLine.Timed(run) : run;
     }
 
     static List<LessonLine> all(LessonYaml yaml) {

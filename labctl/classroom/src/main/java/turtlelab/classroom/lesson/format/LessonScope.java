@@ -35,14 +35,14 @@ public record LessonScope(
         }
     }
 
-    void checkFile(String path) {
+    public void checkFile(String path) {
         if (!isBelow(scratch, path)) {
             throw new RefusedLineException(
                     "'%s' is outside the lesson's folder: use {scratch}/NAME".formatted(path));
         }
     }
 
-    void checkCertificate(String path) {
+    public void checkCertificate(String path) {
         if (!isBelow(certs, path)) {
             checkFile(path);
         }

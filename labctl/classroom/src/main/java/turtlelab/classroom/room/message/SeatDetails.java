@@ -1,5 +1,6 @@
 package turtlelab.classroom.room.message;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,13 +16,15 @@ import turtlelab.common.text.Printable;
  * @param prediction the number of the answer chosen in the current step; 0 for none
  * @param finished the completed lessons, oldest first
  * @param incidents the lab's open or last incident, if any
+ * @param view the page of a hosted seat, with the token for the teacher; else empty
  */
 public record SeatDetails(
         int labSeat,
         String failingCheck,
         int prediction,
         List<String> finished,
-        List<IncidentResult> incidents) {
+        List<IncidentResult> incidents,
+        @EmptyIfAbsent @JsonInclude(JsonInclude.Include.NON_EMPTY) String view) {
     private static final int MAX_CHECK_LENGTH = 200;
     private static final int MAX_FINISHED_BYTES = 1500;
     private static final int MAX_ANSWERS = 99;
@@ -30,9 +33,21 @@ public record SeatDetails(
         if (prediction < 0 || prediction > MAX_ANSWERS) {
             throw new WebException(400, "no such prediction: send 0 to " + MAX_ANSWERS);
         }
+        if (!view.matches("|https?://[\\w.:\\[\\]-]{1,260}/seat#token=\\w{32}")) {
+            throw new WebException(400, "this is not the page of a seat");
+        }
         failingCheck = shortened(Printable.line(failingCheck, " "));
         finished = latestThatFit(finished);
         incidents = incidents.stream().limit(1).toList();
+    }
+
+    public SeatDetails(
+            int labSeat,
+            String failingCheck,
+            int prediction,
+            List<String> finished,
+            List<IncidentResult> incidents) {
+        this(labSeat, failingCheck, prediction, finished, incidents, "");
     }
 
     /** No details. */
@@ -57,6 +72,10 @@ public record SeatDetails(
         public String describe() {
             return "%s: %s, %d points, %d min".formatted(name, state, points, minutes);
         }
+    }
+
+    public SeatDetails withView(String link) {
+        return new SeatDetails(labSeat, failingCheck, prediction, finished, incidents, link);
     }
 
     public boolean hasOpenIncident() {

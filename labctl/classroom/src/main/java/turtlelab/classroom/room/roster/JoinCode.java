@@ -14,7 +14,7 @@ import turtlelab.classroom.web.WebException;
  * A room's join code, with rate limits on wrong guesses. There are 887 million codes, and all
  * callers together get one guess a second: a day of guessing succeeds once in 10,000 times.
  */
-final class JoinCode {
+public final class JoinCode {
     /** Omits characters that look alike from a distance. */
     private static final String ALPHABET = "23456789ABCDEFGHJKMNPQRSTUVWXYZ";
 
@@ -25,7 +25,7 @@ final class JoinCode {
     private final RoomRateLimiter globalLimit = new RoomRateLimiter(100, Duration.ofSeconds(1));
     private final LinkedHashMap<InetAddress, RoomRateLimiter> callerLimits = new LinkedHashMap<>();
 
-    JoinCode(String code) {
+    public JoinCode(String code) {
         this.code = code;
     }
 
@@ -35,7 +35,7 @@ final class JoinCode {
         return code.insert(HALF, '-').toString();
     }
 
-    String code() {
+    public String code() {
         return code;
     }
 
@@ -43,7 +43,7 @@ final class JoinCode {
      * A rate-limited caller is refused even with the right code; otherwise guessing would be
      * unbounded.
      */
-    void verify(InetAddress caller, String given, long now) {
+    public synchronized void verify(InetAddress caller, String given, long now) {
         var own = callerLimits.getOrDefault(caller, new RoomRateLimiter(10, Duration.ofSeconds(5)));
         if (!own.hasToken(now) || !globalLimit.hasToken(now)) {
             throw new WebException(

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import turtlelab.classroom.room.message.RoomText;
 import turtlelab.classroom.room.message.SeatMessage;
 import turtlelab.classroom.room.message.SeatTicket;
@@ -33,6 +34,9 @@ public final class RoomRoster {
     private final SeatTable seatTable = new SeatTable();
     private long lastNotice;
     private Optional<TeacherNotice> lastOffer = Optional.empty();
+    private List<AgendaRow> agenda = List.of();
+    private int agendaItem;
+    private String link = "";
 
     /**
      * Loads the stored roster and its code, or creates an empty one with a new code.
@@ -55,6 +59,7 @@ public final class RoomRoster {
                         store.header()
                                 .map(RosterStore.Header::code)
                                 .orElse(JoinCode.generate(random)));
+        agendaItem = store.header().map(RosterStore.Header::agendaItem).orElse(0);
         store.entries().forEach(seatTable::add);
         seatTable.evictIdleSince(clock.millis() - RosterStore.RETENTION.toMillis());
     }
@@ -144,15 +149,71 @@ public final class RoomRoster {
      *
      * @return to how many seats
      */
-    public synchronized int offer(RoomOffer offer) {
+    public int offer(RoomOffer offer) {
+        return offer(offer, "");
+    }
+
+    /** The same on an engine; empty for the default. */
+    public synchronized int offer(RoomOffer offer, String engine) {
         if (!offers().contains(offer)) {
             throw new WebException(
                     404,
                     "no such lesson or incident: pass `lesson NAME` from `labctl lesson list`, or"
                             + " `incident NAME` from `labctl incident list`");
         }
+        return announce(offer.on(engine));
+    }
+
+    private int announce(RoomOffer offer) {
         lastOffer = Optional.of(notice(TeacherNotice.Kind.SAY, offer.message()));
         return say(EVERYBODY, offer.message());
+    }
+
+    public synchronized void setAgenda(List<AgendaRow> rows) {
+        agenda = List.copyOf(rows);
+        if (agendaItem > 0 && agendaItem <= agenda.size()) {
+            lastOffer =
+                    Optional.of(
+                            notice(
+                                    TeacherNotice.Kind.SAY,
+                                    agenda.get(agendaItem - 1).offer().message()));
+        }
+    }
+
+    public synchronized List<AgendaRow> agenda() {
+        return IntStream.range(0, agenda.size())
+                .mapToObj(
+                        i ->
+                                new AgendaRow(
+                                        agenda.get(i).time(),
+                                        agenda.get(i).offer(),
+                                        i + 1 == agendaItem))
+                .toList();
+    }
+
+    /**
+     * Offers the agenda's item of this number, or for 0 the next one. Returns to how many seats.
+     */
+    public synchronized int advance(int number) {
+        int wanted = number == 0 ? agendaItem + 1 : number;
+        if (wanted < 1 || wanted > agenda.size()) {
+            throw new WebException(
+                    404,
+                    agenda.isEmpty()
+                            ? "this room has no agenda: open it with --agenda"
+                            : "the agenda has %d items: name one of them".formatted(agenda.size()));
+        }
+        agendaItem = wanted;
+        return announce(agenda.get(wanted - 1).offer());
+    }
+
+    /** The link of a hosted class; empty for none. */
+    public synchronized String link() {
+        return link;
+    }
+
+    public synchronized void setLink(String other) {
+        link = other;
     }
 
     public List<PredictionTally> predictions() {
@@ -197,7 +258,7 @@ public final class RoomRoster {
     public synchronized void save() {
         long now = clock.millis();
         seatTable.evictIdleSince(now - RosterStore.RETENTION.toMillis());
-        store.write(new RosterStore.Header(code(), now), seatTable.entries());
+        store.write(new RosterStore.Header(code(), now, agendaItem), seatTable.entries());
     }
 
     /** Completes all pending long polls. */

@@ -5,6 +5,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import turtlelab.classroom.room.message.EmptyIfAbsent;
 import turtlelab.classroom.room.message.PrivateJsonFile;
 
 /** The persistent store of a roster: one line for the room, then one per seat. */
@@ -12,8 +13,8 @@ public final class RosterStore {
     /** How long a seat is kept after its last report. */
     static final Duration RETENTION = Duration.ofHours(24);
 
-    /** The first line. */
-    record Header(String code, long written) {}
+    /** The first line, with the number of the agenda's current item. */
+    record Header(String code, long written, @EmptyIfAbsent int agendaItem) {}
 
     private final Optional<PrivateJsonFile> file;
 

@@ -5,7 +5,6 @@ import io.javalin.http.Context;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -52,7 +51,7 @@ record RoomRoutes(RoomRoster roster, WebToken key, Runnable used) {
                 routes,
                 kind,
                 (message, http) -> {
-                    to.accept(token(http), message);
+                    to.accept(WebRoutes.tokenOf(http), message);
                     return Map.of();
                 });
     }
@@ -66,12 +65,12 @@ record RoomRoutes(RoomRoster roster, WebToken key, Runnable used) {
     }
 
     private Object join(SeatMessage.Join join, Context http) {
-        return roster.join(caller(http), token(http), join);
+        return roster.join(caller(http), WebRoutes.tokenOf(http), join);
     }
 
     private Object listen(SeatMessage.Listen listen, Context http) {
         return new TeacherNotice.Batch(
-                roster.listen(token(http), listen)
+                roster.listen(WebRoutes.tokenOf(http), listen)
                         .completeOnTimeout(
                                 List.of(),
                                 RoomTransport.LONG_POLL.toMillis(),
@@ -86,7 +85,7 @@ record RoomRoutes(RoomRoster roster, WebToken key, Runnable used) {
     }
 
     private Context withKey(Context http) {
-        if (!key.matches(token(http))) {
+        if (!key.matches(WebRoutes.tokenOf(http))) {
             throw new WebException(401, "this is for the teacher: run it where `room serve` runs");
         }
         return http;
@@ -111,10 +110,5 @@ record RoomRoutes(RoomRoster roster, WebToken key, Runnable used) {
 
     private static InetAddress literal(String numbers) {
         return InetAddress.ofLiteral(numbers);
-    }
-
-    private static String token(Context http) {
-        var header = Objects.requireNonNullElse(http.header("Authorization"), "");
-        return header.replaceFirst("^Bearer ?", "");
     }
 }

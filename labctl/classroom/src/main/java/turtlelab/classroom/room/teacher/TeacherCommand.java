@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.util.List;
 import turtlelab.classroom.event.WireNames;
 import turtlelab.classroom.room.message.EmptyIfAbsent;
+import turtlelab.classroom.room.message.LinkQrCode;
+import turtlelab.classroom.room.roster.AgendaRow;
 import turtlelab.classroom.room.roster.PredictionTally;
 import turtlelab.classroom.room.roster.RoomOffer;
 import turtlelab.classroom.room.roster.RoomRoster;
@@ -19,6 +21,7 @@ public sealed interface TeacherCommand {
                     Export.class,
                     Say.class,
                     Offer.class,
+                    Next.class,
                     Reset.class,
                     Lower.class,
                     Dismiss.class);
@@ -37,7 +40,10 @@ public sealed interface TeacherCommand {
             String code,
             List<RosterRow> seats,
             @EmptyIfAbsent List<PredictionTally> predictions,
-            @EmptyIfAbsent List<RoomOffer> offers) {}
+            @EmptyIfAbsent List<RoomOffer> offers,
+            @EmptyIfAbsent List<AgendaRow> agenda,
+            @EmptyIfAbsent String link,
+            @EmptyIfAbsent List<String> qr) {}
 
     /** The roster as CSV. */
     record Exported(String csv) {}
@@ -50,8 +56,16 @@ public sealed interface TeacherCommand {
     record Show() implements TeacherCommand {
         @Override
         public Shown execute(RoomRoster roster, String address) {
+            var link = roster.link();
             return new Shown(
-                    address, roster.code(), roster.rows(), roster.predictions(), roster.offers());
+                    address,
+                    roster.code(),
+                    roster.rows(),
+                    roster.predictions(),
+                    roster.offers(),
+                    roster.agenda(),
+                    link,
+                    link.isEmpty() ? List.of() : LinkQrCode.of(link).rows());
         }
     }
 
@@ -75,10 +89,19 @@ public sealed interface TeacherCommand {
 
     /** Offers a lesson or an incident to all seats. */
     @JsonTypeName("offer")
-    record Offer(String kind, String name) implements TeacherCommand {
+    record Offer(String kind, String name, @EmptyIfAbsent String engine) implements TeacherCommand {
         @Override
         public Done execute(RoomRoster roster, String address) {
-            return new Done(roster.offer(new RoomOffer(kind, name)));
+            return new Done(roster.offer(new RoomOffer(kind, name), engine));
+        }
+    }
+
+    /** Offers an item of the agenda; 0 is the next one. */
+    @JsonTypeName("next")
+    record Next(int item) implements TeacherCommand {
+        @Override
+        public Done execute(RoomRoster roster, String address) {
+            return new Done(roster.advance(item));
         }
     }
 

@@ -41,6 +41,6 @@ export class Headline {
     if (!this.#stream.lost) return "";
     const { since, why } = this.#stream.lost;
     const news = since ? `Disconnected since ${clockTime(since)}.` : "Disconnected.";
-    return `${news} ${why || "The page reconnects when labctl view runs."}`;
+    return `${news} ${why || "The page reconnects when its server runs."}`;
   }
 }

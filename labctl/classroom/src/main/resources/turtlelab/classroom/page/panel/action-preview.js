@@ -127,7 +127,7 @@ export class Proposal {
       const answer = await change(path, body);
       return turn === this.#turn ? answer : undefined;
     } catch (failure) {
-      const why = failure instanceof Refusal ? failure.message : "labctl view does not respond.";
+      const why = failure instanceof Refusal ? failure.message : "The server does not respond.";
       if (turn === this.#turn) this.#show("failed", why, "");
     }
   }

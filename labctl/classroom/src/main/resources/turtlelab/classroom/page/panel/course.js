@@ -11,7 +11,7 @@ import { blocks } from "./prose.js";
 
 const FIRST_LESSON = "first-cluster";
 /** The command in the message of a RoomOffer. */
-const OFFER = /^labctl (lesson|incident) start ([\w-]+)$/;
+const OFFER = /^labctl ((?:lesson|incident) start .+)$/;
 
 export class CoursePanel {
   #dialog = /** @type {HTMLDialogElement} */ (byId("course"));
@@ -44,10 +44,17 @@ export class CoursePanel {
    * @param {string} name
    */
   #start(kind, name) {
+    this.#perform(this.#engine.value === "etcd" ? `${kind}_start_etcd` : `${kind}_start`, name);
+  }
+
+  /**
+   * @param {string} verb
+   * @param {string} word
+   */
+  #perform(verb, word) {
     this.#playhead.goLive();
     if (!this.#dialog.open) this.#dialog.showModal();
-    const verb = this.#engine.value === "etcd" ? `${kind}_start_etcd` : `${kind}_start`;
-    if (!this.#proposal.isWaiting) void this.#proposal.perform(deed(verb, name));
+    if (!this.#proposal.isWaiting) void this.#proposal.perform(deed(verb, word));
   }
 
   /** @param {Course} course */
@@ -57,6 +64,7 @@ export class CoursePanel {
       const done = kind === "lesson" && finished.includes(item.name);
       const start = button(item.title, () => this.#start(kind, item.name), { title: item.name });
       const note = element("span", { class: "soft" }, done ? "✓ done" : `${item.minutes} min`);
+      if (kind === "lesson") start.append(" ", element("small", { class: "soft" }, item.name));
       return element("li", {}, start, note);
     };
     const tracks = [...Map.groupBy([...lessons, ...incidents], ({ track }) => track || "Other")];
@@ -69,9 +77,10 @@ export class CoursePanel {
     byId("notice").hidden = !lesson?.notice;
     byId("notice-text").replaceChildren(...blocks(lesson, lesson?.notice));
     for (const code of byId("notice-text").querySelectorAll("code")) {
-      const [, kind, name] = OFFER.exec(code.textContent ?? "") ?? [];
+      const [, words] = OFFER.exec(code.textContent ?? "") ?? [];
       const title = "Replaces the lab of your present lesson";
-      if (kind) code.after(" ", button("Accept", () => this.#start(kind, name), { title }));
+      const accept = () => this.#perform("accept_offer", words);
+      if (words) code.after(" ", button("Accept", accept, { title }));
     }
   }
 }

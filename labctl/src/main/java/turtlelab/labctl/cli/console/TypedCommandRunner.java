@@ -1,0 +1,199 @@
+package turtlelab.labctl.cli.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import turtlelab.classroom.lesson.LessonLine;
+import turtlelab.classroom.lesson.format.InvalidLessonException;
+import turtlelab.classroom.lesson.format.LessonLineParser;
+import turtlelab.classroom.lesson.format.RefusedLineException;
+import turtlelab.common.base.IoErrors;
+import turtlelab.common.base.StdStreams;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.machine.MachineDriver;
+import turtlelab.labctl.cli.lesson.CliLessonContext;
+import turtlelab.labctl.cli.support.ErrorPrinter;
+import turtlelab.labctl.cli.support.ExitCodes;
+import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.provider.CliSession;
+import turtlelab.labctl.render.Terminal;
+import turtlelab.labctl.teach.lesson.ExerciseTools;
+import turtlelab.labctl.teach.lesson.LessonHost;
+import turtlelab.labctl.tools.ToolInstaller;
+
+/** A runner of one line of the command box. It runs in this process, and no shell reads it. */
+public record TypedCommandRunner(LabOptions options, CommandGate gate) {
+    private static final Pattern API = Pattern.compile("ETCDCTL_API=([23]) +(.*)");
+    private static final String NEEDS_NO_LAB =
+            "v3 (help|version|snapshot (status|restore))|labctl(?! (auto|check|join)).*";
+    private static final String STARTS_NODES =
+            "labctl (up|start|restart|add|replace|kube up|dns-cluster create|incident start|lesson"
+                    + " (start|retry|reset))";
+
+    /** Runs a typed line, and returns its exit code. A refusal is printed. */
+    int run(String line, PrintStream out) throws InterruptedException {
+        var api = API.matcher(line);
+        var variables =
+                api.matches() ? Map.of("ETCDCTL_API", api.group(1)) : Map.<String, String>of();
+        return guard(
+                out,
+                () ->
+                        switch (LessonLineParser.ofTyped(api.matches() ? api.group(2) : line)) {
+                            case LessonLine.HttpGet(var url, var filter) -> {
+                                var tools = tools();
+                                ValueRule.ADDRESS.check("curl", url, tools.scope());
+                                tools.get(url.contains("://") ? url : "http://" + url)
+                                        .lines()
+                                        .filter(it -> it.contains(filter))
+                                        .forEach(out::println);
+                                yield ExitCodes.OK;
+                            }
+                            case LessonLine.Timed(var run) -> {
+                                var time = options.session().context().time();
+                                long began = time.nanos();
+                                int exit = execute(run, variables, out);
+                                out.println("real " + time.since(began).toMillis() + " ms");
+                                yield exit;
+                            }
+                            case LessonLine.Run run -> execute(run, variables, out);
+                            default -> throw new IllegalStateException("a typed line is a command");
+                        });
+    }
+
+    /** Runs the labctl command of a page's button under the same policy. */
+    public int runAction(List<String> args, PrintStream out) throws InterruptedException {
+        return guard(out, () -> execute(new LessonLine.Run(args, false, ""), Map.of(), out));
+    }
+
+    private interface Work {
+        int run() throws IOException, InterruptedException;
+    }
+
+    private static int guard(PrintStream out, Work work) throws InterruptedException {
+        try {
+            return work.run();
+        } catch (RefusedLineException | InvalidLessonException e) {
+            out.println("Refused: " + e.getMessage());
+            return ExitCodes.USAGE;
+        } catch (LabException | UncheckedIOException e) {
+            ErrorPrinter.lines(e).forEach(out::println);
+            return ExitCodes.of(e);
+        } catch (IOException e) {
+            out.println(IoErrors.describe(e));
+            return ExitCodes.UNAVAILABLE;
+        }
+    }
+
+    private ExerciseTools tools() {
+        return new ExerciseTools(new CliLessonContext(options));
+    }
+
+    private int execute(LessonLine.Run run, Map<String, String> variables, PrintStream out)
+            throws IOException, InterruptedException {
+        var tools = tools();
+        if (run.command().equals("kubectl")) {
+            return print(tools.runReal(run.args(), run.input()), out);
+        }
+        var scope = tools.scope();
+        var allowed =
+                new SeatPolicy(scope, it -> ParsedCommand.parse(it, variables, options.invoker()))
+                        .check(run.args(), run.input());
+        var command = allowed.command();
+        var args = allowed.args();
+        var lab = options.find();
+        checkLab(command, lab);
+        if (args.stream().anyMatch(it -> it.contains(scope.scratch()))) {
+            tools.createScratch();
+        }
+        if (command.name().matches("v3 snapshot (status|restore)") && tools.hasRealEtcdutl()) {
+            return print(tools.runReal(toEtcdutl(command), ""), out);
+        }
+        var session =
+                session(
+                        run.input(),
+                        variables,
+                        out,
+                        lab.filter(
+                                _ ->
+                                        Collections.disjoint(
+                                                        command.flags().keySet(),
+                                                        Set.of("endpoints", "endpoint", "peers"))
+                                                && run.command().equals("etcdctl")));
+        boolean startsNodes =
+                command.name().matches(STARTS_NODES)
+                        || (command.name().equals("labctl lesson next") && tools.nextCreatesLab());
+        return gate.pass(
+                command,
+                startsNodes,
+                () ->
+                        run.command().equals("etcdctl")
+                                ? options.invoker()
+                                        .callEtcdctl(session, args.subList(1, args.size()))
+                                : options.invoker().call(session, args));
+    }
+
+    /** Without a lab, a client would fall back to an address of this machine. */
+    private static void checkLab(ParsedCommand command, Optional<LiveLab> lab) {
+        if (lab.isEmpty() && !command.name().matches(NEEDS_NO_LAB)) {
+            throw new RefusedLineException("there is no lab: start a lesson, or run `labctl up`");
+        }
+        if (lab.isPresent()
+                && command.name().equals("labctl add")
+                && lab.get().lab().nodes().size() >= ValueRule.MAX_NODES) {
+            throw new RefusedLineException(
+                    "a lab has at most " + ValueRule.MAX_NODES + " nodes here");
+        }
+        if (lab.isPresent()
+                && lab.get().driver() instanceof MachineDriver
+                && (command.name().matches("labctl (down|dns-cluster .*)")
+                        || command.flags().containsKey("replace"))) {
+            throw new RefusedLineException("that could destroy machines: run it in a terminal");
+        }
+    }
+
+    /** Rebuilt from what was checked, since another parser reads it. */
+    private static List<String> toEtcdutl(ParsedCommand command) {
+        var args = new ArrayList<>(List.of(command.name().replace("v3", "etcdutl").split(" ", -1)));
+        args.addAll(command.operands());
+        command.flags().forEach((name, values) -> args.add("--" + name + "=" + values.getLast()));
+        return args;
+    }
+
+    /** The variables of the user who runs the server may name another cluster. */
+    private CliSession session(
+            String input,
+            Map<String, String> variables,
+            PrintStream out,
+            Optional<LiveLab> endpointsOf) {
+        var environment = new HashMap<>(options.session().environment());
+        environment
+                .keySet()
+                .removeIf(it -> it.matches("ETCD(CTL)?_.*") && !it.endsWith("_TIMEOUT"));
+        environment.putAll(variables);
+        environment.put(ToolInstaller.CONSENT, "no");
+        endpointsOf.ifPresent(it -> environment.put("ETCDCTL_ENDPOINTS", it.endpoints()));
+        return options.session()
+                .with(
+                        new StdStreams(new ByteArrayInputStream(input.getBytes(UTF_8)), out, out),
+                        Terminal.none())
+                .with(environment)
+                .in(options.folder().path().resolveSibling(""));
+    }
+
+    private static int print(LessonHost.CommandResult result, PrintStream out) {
+        result.output().lines().forEach(out::println);
+        return result.exit();
+    }
+}

@@ -1,0 +1,117 @@
+package turtlelab.labctl.cli.console;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import turtlelab.classroom.lesson.format.LessonScope;
+import turtlelab.classroom.lesson.format.RefusedLineException;
+
+/** What a flag's value or an operand may be in the command box. */
+enum ValueRule {
+    /** Never allowed. */
+    NO,
+    /** It is only sent or compared, and names nothing. */
+    ANY,
+    /** A name, number or duration: no path and no URL. */
+    WORD,
+    /** A key that is written. The keys of automatic clustering hold addresses. */
+    KEY,
+    /** A v2 value. Discovery reads peer URLs from such values. */
+    VALUE,
+    /** A number of nodes or clients. */
+    COUNT,
+    /** A duration of at most two minutes. */
+    BRIEF,
+    ADDRESS,
+    FILE,
+    CERTIFICATE,
+    /** The one program that a lesson on upgrades offers. */
+    BINARY,
+    /** A flag of the nodes that only tunes them. */
+    SETTING;
+
+    static final int MAX_NODES = 6;
+
+    private static final List<String> SETTINGS =
+            List.of(
+                    "auto-compaction-mode",
+                    "auto-compaction-retention",
+                    "election-timeout",
+                    "enable-v2",
+                    "heartbeat-interval",
+                    "log-level",
+                    "max-learners",
+                    "max-txn-ops",
+                    "pre-vote",
+                    "quota-backend-bytes",
+                    "snapshot-count",
+                    "strict-reconfig-check");
+    private static final Pattern URL = Pattern.compile("[a-zA-Z]*://[^,\\s]*");
+
+    /** Throws {@link RefusedLineException} unless the value of this flag or operand is allowed. */
+    void check(String what, String value, LessonScope scope) {
+        switch (this) {
+            case NO -> throw new RefusedLineException(what + " is not allowed here");
+            case ANY -> {}
+            case WORD ->
+                    require(
+                            value.matches("/|([\\w+-][\\w.,@%+-]*)?"),
+                            what + " takes a plain word here, and no path or URL");
+            case KEY ->
+                    require(
+                            !value.replaceAll("[\"']", "").matches("(?s).*(_mgmt|_lab/).*"),
+                            "the keys of automatic clustering are changed with `labctl auto` here");
+            case VALUE ->
+                    URL.matcher(value)
+                            .results()
+                            .forEach(it -> ADDRESS.check(what, it.group(), scope));
+            case COUNT ->
+                    require(
+                            value.matches("[0-" + MAX_NODES + "]"),
+                            what + " is at most " + MAX_NODES + " here");
+            case BRIEF ->
+                    require(
+                            value.matches("([0-9]{1,2}|1[01][0-9]|120)s|[12]m"),
+                            what + " is at most 120s here");
+            case ADDRESS ->
+                    explain(
+                            () -> scope.checkAddresses(value),
+                            "'%s' is not an address of your lab: `labctl config` shows them"
+                                    .formatted(value));
+            case FILE ->
+                    explain(
+                            () -> scope.checkFile(value),
+                            "'%s' is outside your folder: use a plain name, such as backup.db"
+                                    .formatted(value));
+            case CERTIFICATE ->
+                    explain(
+                            () -> scope.checkCertificate(value),
+                            "'%s' is not a certificate of your lab: they are in %s"
+                                    .formatted(value, scope.certs()));
+            case BINARY ->
+                    require(
+                            !value.isEmpty() && value.equals(scope.newerEtcd()),
+                            what + " can only be the etcd that the lesson names");
+            case SETTING ->
+                    require(
+                            value.matches(
+                                    "(turtle\\d:)?(%s)=[\\w.]+"
+                                            .formatted(String.join("|", SETTINGS))),
+                            what + " can change only " + String.join(", ", SETTINGS));
+        }
+    }
+
+    private static void require(boolean isAllowed, String why) {
+        if (!isAllowed) {
+            throw new RefusedLineException(why);
+        }
+    }
+
+    /** The scope's own advice is meant for the author of a lesson. */
+    private static void explain(Runnable check, String why) {
+        try {
+            check.run();
+        } catch (RefusedLineException _) {
+            throw new RefusedLineException(why);
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package turtlelab.labctl.cli.room;
+
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import turtlelab.classroom.room.learner.RoomMembership;
+import turtlelab.classroom.room.message.RoomAddress;
+import turtlelab.drivers.exec.CtrlCHandler;
+import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.teach.agenda.AgendaPlan;
+
+/** {@code labctl room host}. */
+@Command(
+        name = "host",
+        header = "Host further seats on this machine, for a room that runs on another.",
+        description =
+                "Prints a link of its own. Its seats appear in that room. Ctrl-C takes their labs"
+                        + " down, and keeps seats and progress.",
+        footer = {
+            "%nExample:",
+            "  labctl room host 192.168.1.20 --code K7M-2QX --listen 192.168.1.21"
+        })
+final class RoomHostCommand extends BaseRoomCommand {
+    @Mixin private final HostingOptions hosting = new HostingOptions();
+
+    @Parameters(paramLabel = "ADDRESS", description = "The room, as `room serve` prints it.")
+    private String address = "";
+
+    @Option(
+            names = "--code",
+            required = true,
+            paramLabel = "CODE",
+            description = "The room's code.")
+    private String code = "";
+
+    @Option(
+            names = "--listen",
+            paramLabel = "ADDRESS",
+            description = "This machine's address; without it only this machine can open the link.")
+    private @Nullable String listen;
+
+    @Option(
+            names = "--agenda",
+            paramLabel = "FILE",
+            description = "The room's agenda, if that has a pack.")
+    private @Nullable String agenda;
+
+    @Override
+    void run() throws InterruptedException {
+        var room = RoomAddress.parse(address);
+        if (!code.matches("[A-Za-z0-9-]{1,20}")) {
+            throw OptionValues.invalid("--code: copy it from the room's screen");
+        }
+        var pack = Optional.ofNullable(agenda).map(this::loadAgenda).flatMap(AgendaPlan::pack);
+        try (var _ = CtrlCHandler.interruptsThisThread(() -> printErr("Taking the labs down."));
+                var _ =
+                        hosting.open(
+                                options,
+                                Objects.requireNonNullElse(listen, options.session().host()),
+                                room,
+                                code,
+                                pack)) {
+            time().pause(RoomMembership.LIFETIME);
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package turtlelab.labctl.teach.lesson;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import turtlelab.classroom.lesson.format.LessonScope;
+import turtlelab.drivers.machine.MachineDriver;
+import turtlelab.labctl.lab.EngineChoice;
+
+/** The addresses, files and real programs of the current lesson or incident, for typed commands. */
+public final class ExerciseTools {
+    private final LessonHost host;
+    private final ProgressStore store;
+    private final LessonCommandRunner runner;
+
+    public ExerciseTools(LessonHost host) {
+        this.host = host;
+        var incidents = new IncidentStore(host.folder());
+        store = incidents.isOpen() ? incidents.exercise() : new ProgressStore(host.folder());
+        // Outside an exercise, any lesson without needs selects the usual programs.
+        var files =
+                store.progress().isPresent()
+                        ? store.draft()
+                        : BuiltInLessons.of(host.programs()).sources().getFirst();
+        var lab = host.existingLab();
+        var choice =
+                lab.map(it -> it.lab().engine())
+                        .filter(it -> it != store.target().engine())
+                        .map(EngineChoice::of)
+                        .orElse(store.target().choice());
+        var target =
+                new LessonTarget(
+                        choice, lab.filter(it -> it.driver() instanceof MachineDriver).isPresent());
+        runner =
+                new LessonCommandRunner(
+                        host,
+                        new LessonPrograms(
+                                host.programs(),
+                                files.isIncident() ? files.parseIncident().lesson() : files.parse(),
+                                target),
+                        store);
+    }
+
+    public LessonScope scope() {
+        return runner.scope();
+    }
+
+    /** Whether the engine has a program of its own for snapshot files. */
+    public boolean hasRealEtcdutl() {
+        return runner.programs().realEtcdutl().isPresent();
+    }
+
+    /** Runs kubectl or the real etcdutl, if a lesson could. */
+    public LessonHost.CommandResult runReal(List<String> args, String input) throws IOException {
+        createScratch();
+        return runner.run(args, input);
+    }
+
+    public void createScratch() throws IOException {
+        Files.createDirectories(store.scratch());
+    }
+
+    /** The body of a GET of one of the lab's addresses. */
+    public String get(String url) throws IOException {
+        return runner.get(url);
+    }
+
+    /** Whether {@code lesson next} would create a lab. */
+    public boolean nextCreatesLab() {
+        var lessons = new ProgressStore(host.folder());
+        return lessons.progress()
+                .filter(
+                        it ->
+                                it.step() == it.steps()
+                                        || lessons.draft()
+                                                .parse()
+                                                .step(it.step() + 1)
+                                                .start()
+                                                .isPresent())
+                .isPresent();
+    }
+}
