@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { completeLine } from "../../main/resources/turtlelab/classroom/page/model/completion.js";
 import { Frames } from "../../main/resources/turtlelab/classroom/page/model/frames.js";
 import { Journal } from "../../main/resources/turtlelab/classroom/page/model/journal.js";
 import { Playhead } from "../../main/resources/turtlelab/classroom/page/model/playhead.js";
@@ -216,4 +217,10 @@ test("a replay stops after each burst of events, and not before there are logs",
   const logs = [1000, 1100, 5000].map((at) => ({ ...log("a", 1, 1), at }));
   const events = [message(0, 1, "held"), ...logs];
   assert.deepEqual(replayStops(events), [1100, 5000]);
+});
+
+test("Tab extends a word as far as all candidates agree", () => {
+  assert.equal(completeLine("labctl st", ["start", "status"]), "labctl sta");
+  assert.equal(completeLine("labctl sto", ["stop"]), "labctl stop ");
+  assert.equal(completeLine("labctl x", []), "labctl x");
 });

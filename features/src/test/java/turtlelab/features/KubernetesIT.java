@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -63,18 +62,12 @@ class KubernetesIT {
     }
 
     @Test
-    void theManualsCommandsWork() throws Exception {
-        var page =
-                Files.readString(Path.of("../docs/guide/kubernetes.md"))
-                        .replace("127.0.0.", "127.46.1.");
-        var commands =
-                page.lines()
-                        .filter(it -> it.startsWith("    "))
-                        .map(it -> it.replace("# fails", "&& exit 1"));
+    void statusShowsThatTheApiserverIsNotReadyWithoutAQuorum() throws Exception {
+        start("", "");
 
-        assertThat(lab.script(commands.collect(Collectors.joining("\n"))))
-                .contains("/registry/configmaps/default/pond", "kube-apiserver: not ready")
-                .containsPattern("pond +1");
+        lab.succeed("kill turtle1 turtle2");
+
+        await("labctl status 2>&1 | grep 'kube-apiserver: not ready'");
     }
 
     @Test

@@ -84,7 +84,7 @@ record Chromium(ChromeDriverService service, RemoteWebDriver driver) implements 
                 "--disable-dev-shm-usage",
                 "--disable-lcd-text",
                 // No name resolution and no proxy, so it cannot reach the network.
-                "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.*",
+                "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.*, EXCLUDE 10.87.0.1",
                 "--no-proxy-server",
                 "--disable-background-networking",
                 "--disable-component-update");

@@ -2,6 +2,7 @@ package turtlelab.labctl.cli;
 
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,8 +13,12 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.common.tls.TlsFiles;
+import turtlelab.etcdctl.EtcdctlLine;
 import turtlelab.etcdctl.EtcdctlMain;
 import turtlelab.etcdctl.context.CtlContext;
+import turtlelab.etcdctl.context.MemberAddGuard;
+import turtlelab.etcdctl.flag.CtlException;
+import turtlelab.etcdctl.flag.GoFlagException;
 import turtlelab.etcdctl.v3.V3Subcommand;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.cli.membership.QuorumAddGuard;
@@ -57,8 +62,8 @@ final class CtlCommand {
     private static final String ENDPOINTS = "ETCDCTL_ENDPOINTS";
     private static final Set<String> ENDPOINT_VARIABLES =
             Set.of(ENDPOINTS, "ETCDCTL_ENDPOINT", "ETCDCTL_PEERS", "ETCDCTL_DISCOVERY_SRV");
-    private static final String ENDPOINT_FLAG =
-            "(--?(endpoints?|peers|discovery-srv)|-C|-D|-d)(=.*)?|-[dDC].+";
+    private static final Set<String> ENDPOINT_FLAGS =
+            Set.of("endpoints", "endpoint", "peers", "discovery-srv");
 
     /** In lab time; longer than a node's own request timeout. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -79,7 +84,7 @@ final class CtlCommand {
             env.keySet().removeAll(ENDPOINT_VARIABLES); // they may be those of another seat
         }
         if (env.keySet().stream().anyMatch(ENDPOINT_VARIABLES::contains)
-                || flags(args).anyMatch(it -> it.matches(ENDPOINT_FLAG))) {
+                || namesEndpoints(args, env)) {
             return env;
         }
         LabOptions.findIn(session)
@@ -155,8 +160,21 @@ final class CtlCommand {
         return LabFolder.beside(session.labFile(), session.seat());
     }
 
-    /** Arguments after {@code --} belong to another program. */
-    private static Stream<String> flags(List<String> args) {
-        return args.stream().takeWhile(it -> !it.equals("--"));
+    private static boolean namesEndpoints(List<String> args, Map<String, String> environment) {
+        // What follows `watch --` belongs to another program.
+        var own =
+                new ArrayList<>(
+                        EtcdctlMain.calls(args, V3Subcommand.WATCH)
+                                ? args.stream().takeWhile(it -> !it.equals("--")).toList()
+                                : args);
+        if (EtcdctlMain.calls(args, V3Subcommand.MEMBER_ADD)) {
+            own.removeIf(MemberAddGuard.FORCE::equals);
+        }
+        try {
+            return ENDPOINT_FLAGS.stream()
+                    .anyMatch(EtcdctlLine.parse(own, environment).flags()::has);
+        } catch (GoFlagException | CtlException _) {
+            return false; // the client reports the mistake
+        }
     }
 }

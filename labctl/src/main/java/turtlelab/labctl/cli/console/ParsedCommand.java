@@ -8,6 +8,7 @@ import picocli.CommandLine;
 import turtlelab.classroom.lesson.format.RefusedLineException;
 import turtlelab.etcdctl.EtcdctlLine;
 import turtlelab.etcdctl.EtcdctlMain;
+import turtlelab.etcdctl.context.MemberAddGuard;
 import turtlelab.etcdctl.flag.CtlException;
 import turtlelab.etcdctl.flag.GoFlagException;
 import turtlelab.etcdctl.v3.V3Subcommand;
@@ -32,7 +33,7 @@ public record ParsedCommand(String name, Map<String, List<String>> flags, List<S
             return switch (args.getFirst()) {
                 case "ctl" -> {
                     if (EtcdctlMain.calls(rest, V3Subcommand.MEMBER_ADD)) {
-                        rest.removeIf("--force"::equals);
+                        rest.removeIf(MemberAddGuard.FORCE::equals);
                     }
                     yield of(EtcdctlLine.parse(rest, environment));
                 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Function;
 import turtlelab.classroom.lesson.format.LessonScope;
 import turtlelab.classroom.lesson.format.RefusedLineException;
+import turtlelab.labctl.fault.FaultStore;
 
 /** The allow list of the command box. It checks a command as the program's own parser reads it. */
 record SeatPolicy(LessonScope scope, Function<List<String>, ParsedCommand> parser) {
@@ -17,6 +18,11 @@ record SeatPolicy(LessonScope scope, Function<List<String>, ParsedCommand> parse
      * @throws RefusedLineException with the reason, and what is allowed instead
      */
     Allowed check(List<String> typed, String input) {
+        // labctl takes these out wherever they stand, which would shift the checked words.
+        if (typed.stream().anyMatch(it -> it.matches("(?s)--(seat|lab)(=.*)?"))) {
+            throw new RefusedLineException(
+                    "--seat and --lab are not allowed here: commands act on your own lab");
+        }
         var args = resolveFiles(typed);
         var command = parser.apply(args); // what is checked is what runs
         var rule = ruleOf(command);
@@ -40,7 +46,9 @@ record SeatPolicy(LessonScope scope, Function<List<String>, ParsedCommand> parse
             throw new RefusedLineException("the only escape in a command's input is \\n");
         }
         ValueRule.KEY.check("the input", input, scope);
-        ValueRule.VALUE.check("the input", input, scope);
+        if (command.name().startsWith("v2 ")) {
+            ValueRule.VALUE.check("the input", input, scope);
+        }
         return new Allowed(args, command);
     }
 
@@ -93,6 +101,11 @@ record SeatPolicy(LessonScope scope, Function<List<String>, ParsedCommand> parse
                     args.set(i + 1, resolve(args.get(i + 1)));
                 }
             }
+        }
+        if (command.name().equals("labctl check")
+                && command.operands().isEmpty()
+                && !command.flags().containsKey("history")) {
+            args.add("--history=" + resolve("check-" + FaultStore.now() + ".jsonl"));
         }
         if (rule.ofOperand(0) == ValueRule.FILE && !command.operands().isEmpty()) {
             int at = args.lastIndexOf(command.operands().getFirst());

@@ -19,6 +19,7 @@ import turtlelab.classroom.lesson.format.InvalidLessonException;
 import turtlelab.classroom.lesson.format.LessonLineParser;
 import turtlelab.classroom.lesson.format.RefusedLineException;
 import turtlelab.common.base.IoErrors;
+import turtlelab.common.base.ShutdownHook;
 import turtlelab.common.base.StdStreams;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.machine.MachineDriver;
@@ -30,7 +31,6 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.provider.CliSession;
 import turtlelab.labctl.render.Terminal;
 import turtlelab.labctl.teach.lesson.ExerciseTools;
-import turtlelab.labctl.teach.lesson.LessonHost;
 import turtlelab.labctl.tools.ToolInstaller;
 
 /** A runner of one line of the command box. It runs in this process, and no shell reads it. */
@@ -104,7 +104,11 @@ public record TypedCommandRunner(LabOptions options, CommandGate gate) {
             throws IOException, InterruptedException {
         var tools = tools();
         if (run.command().equals("kubectl")) {
-            return print(tools.runReal(run.args(), run.input()), out);
+            return runReal(
+                    new ParsedCommand("kubectl", Map.of(), List.of()),
+                    run.args(),
+                    run.input(),
+                    out);
         }
         var scope = tools.scope();
         var allowed =
@@ -118,7 +122,7 @@ public record TypedCommandRunner(LabOptions options, CommandGate gate) {
             tools.createScratch();
         }
         if (command.name().matches("v3 snapshot (status|restore)") && tools.hasRealEtcdutl()) {
-            return print(tools.runReal(toEtcdutl(command), ""), out);
+            return runReal(command, toEtcdutl(command), "", out);
         }
         var session =
                 session(
@@ -138,10 +142,17 @@ public record TypedCommandRunner(LabOptions options, CommandGate gate) {
                 command,
                 startsNodes,
                 () ->
-                        run.command().equals("etcdctl")
-                                ? options.invoker()
-                                        .callEtcdctl(session, args.subList(1, args.size()))
-                                : options.invoker().call(session, args));
+                        ShutdownHook.callEmbedded(
+                                () -> {
+                                    checkLab(
+                                            command,
+                                            options.find()); // it may have changed in the queue
+                                    return run.command().equals("etcdctl")
+                                            ? options.invoker()
+                                                    .callEtcdctl(
+                                                            session, args.subList(1, args.size()))
+                                            : options.invoker().call(session, args);
+                                }));
     }
 
     /** Without a lab, a client would fall back to an address of this machine. */
@@ -192,8 +203,19 @@ public record TypedCommandRunner(LabOptions options, CommandGate gate) {
                 .in(options.folder().path().resolveSibling(""));
     }
 
-    private static int print(LessonHost.CommandResult result, PrintStream out) {
-        result.output().lines().forEach(out::println);
-        return result.exit();
+    private int runReal(ParsedCommand command, List<String> args, String input, PrintStream out)
+            throws InterruptedException {
+        return gate.pass(
+                command,
+                false,
+                () -> {
+                    try {
+                        var result = tools().runReal(args, input);
+                        result.output().lines().forEach(out::println);
+                        return result.exit();
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                });
     }
 }

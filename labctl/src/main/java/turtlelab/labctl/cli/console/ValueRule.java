@@ -1,9 +1,11 @@
 package turtlelab.labctl.cli.console;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import turtlelab.classroom.lesson.format.LessonScope;
 import turtlelab.classroom.lesson.format.RefusedLineException;
+import turtlelab.common.text.GoDuration;
 
 /** What a flag's value or an operand may be in the command box. */
 enum ValueRule {
@@ -19,9 +21,14 @@ enum ValueRule {
     VALUE,
     /** A number of nodes or clients. */
     COUNT,
-    /** A duration of at most two minutes. */
+    /** A duration, or a number of seconds, of at most five minutes. */
     BRIEF,
+    /** A built-in script, and no file. */
+    SCRIPT,
+    /** Addresses of the lab, each with its port. */
     ADDRESS,
+    /** The same, each with a member's name. */
+    MEMBERS,
     FILE,
     CERTIFICATE,
     /** The one program that a lesson on upgrades offers. */
@@ -54,11 +61,11 @@ enum ValueRule {
             case ANY -> {}
             case WORD ->
                     require(
-                            value.matches("/|([\\w+-][\\w.,@%+-]*)?"),
+                            value.matches("[/|]|([\\w+-][\\w.,@%+-]*)?"),
                             what + " takes a plain word here, and no path or URL");
             case KEY ->
                     require(
-                            !value.replaceAll("[\"']", "").matches("(?s).*(_mgmt|_lab/).*"),
+                            !value.replaceAll("[\"']", "").matches("(?s).*/(_mgmt|_lab)/.*"),
                             "the keys of automatic clustering are changed with `labctl auto` here");
             case VALUE ->
                     URL.matcher(value)
@@ -70,12 +77,17 @@ enum ValueRule {
                             what + " is at most " + MAX_NODES + " here");
             case BRIEF ->
                     require(
-                            value.matches("([0-9]{1,2}|1[01][0-9]|120)s|[12]m"),
-                            what + " is at most 120s here");
+                            GoDuration.parse(value.matches("[0-9]+") ? value + "s" : value)
+                                    .filter(it -> it.compareTo(Duration.ofMinutes(5)) <= 0)
+                                    .isPresent(),
+                            what + " is a duration of at most 5m here");
+            case SCRIPT ->
+                    require(value.matches("[a-z0-9,-]+"), what + " can only be built in here");
+            case MEMBERS -> ADDRESS.check(what, value.replaceAll("(^|,)[\\w.-]+=", "$1"), scope);
             case ADDRESS ->
                     explain(
-                            () -> scope.checkAddresses(value),
-                            "'%s' is not an address of your lab: `labctl config` shows them"
+                            () -> checkAddresses(value, scope),
+                            "'%s' is not an address of your lab with its port: see `labctl config`"
                                     .formatted(value));
             case FILE ->
                     explain(
@@ -94,10 +106,17 @@ enum ValueRule {
             case SETTING ->
                     require(
                             value.matches(
-                                    "(turtle\\d:)?(%s)=[\\w.]+"
+                                    "([\\w-]+:)?(%s)=[\\w.]*"
                                             .formatted(String.join("|", SETTINGS))),
                             what + " can change only " + String.join(", ", SETTINGS));
         }
+    }
+
+    private static void checkAddresses(String list, LessonScope scope) {
+        for (var item : list.split(",", -1)) {
+            require(item.matches("(https?://)?[\\w.]+:[0-9]+(/.*)?"), "no port");
+        }
+        scope.checkAddresses(list);
     }
 
     private static void require(boolean isAllowed, String why) {

@@ -37,6 +37,7 @@ record SeatGate(Path folder, StartQueue queue, ConsoleLog log, Consumer<SeatMess
         }
         return startsNodes
                 ? queue.run(
+                        folder,
                         place ->
                                 log.setStatus(
                                         place == 0

@@ -2,14 +2,18 @@ package turtlelab.labctl.cli.host;
 
 import java.nio.file.Path;
 import java.util.List;
+import turtlelab.common.base.ShutdownHook;
 import turtlelab.common.text.AtomicFile;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.FileTree;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.lesson.CapturingInvoker;
+import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.teach.canary.SharedFile;
 import turtlelab.labctl.teach.lesson.IncidentStore;
 import turtlelab.labctl.teach.lesson.LessonChecker;
+import turtlelab.labctl.teach.lesson.LessonHost;
 import turtlelab.labctl.teach.lesson.ProgressStore;
 
 /** The lab of a hosted seat, which can be released to free its memory. */
@@ -46,14 +50,14 @@ record SeatLab(LabOptions options) {
                             .toList();
             if (!running.isEmpty()) {
                 note("labctl start " + String.join(" ", running));
-                call("stop");
+                require("stop");
             }
             return;
         }
         if (hasOpenIncident()) {
             call("incident", "finish", "--give-up");
         }
-        call("down"); // first, since it frees the disk for the note
+        require("down"); // first, since it frees the disk for the note
         note(
                 progress.filter(it -> !it.isFinished())
                         .map(
@@ -85,8 +89,21 @@ record SeatLab(LabOptions options) {
         return options.folder().isGone();
     }
 
+    private LessonHost.CommandResult call(String... args) {
+        return ShutdownHook.callEmbedded(
+                () ->
+                        new CapturingInvoker(options.invoker(), options.session())
+                                .run(List.of(args), ""));
+    }
+
     /** A failure leaves the lab as it is, and the next sweep tries again. */
-    private void call(String... args) {
-        var _ = new CapturingInvoker(options.invoker(), options.session()).run(List.of(args), "");
+    private void require(String command) {
+        var result = call(command);
+        if (result.exit() != ExitCodes.OK) {
+            throw LabException.unavailable(
+                    "`labctl %s` failed in %s: %s"
+                            .formatted(
+                                    command, options.session().folder(), result.output().strip()));
+        }
     }
 }

@@ -27,10 +27,11 @@ final class StartQueue {
     /**
      * Runs the command when it is its turn.
      *
+     * @param ticket identifies the seat, which can hold only one place
      * @param position is told the place in the queue, from 1, and at last 0
      */
-    int run(IntConsumer position, IntSupplier command) throws InterruptedException {
-        var ticket = new Object();
+    int run(Object ticket, IntConsumer position, IntSupplier command) throws InterruptedException {
+        enter(ticket);
         try {
             await(ticket, position);
             return command.getAsInt();
@@ -42,9 +43,16 @@ final class StartQueue {
         }
     }
 
+    private synchronized void enter(Object ticket) {
+        if (tickets.contains(ticket)) {
+            throw LabException.refused(
+                    "another of your commands is starting nodes: wait for it, or cancel it");
+        }
+        tickets.add(ticket);
+    }
+
     private synchronized void await(Object ticket, IntConsumer position)
             throws InterruptedException {
-        tickets.add(ticket);
         var deadline = Deadline.in(timeout, time);
         try {
             while (tickets.indexOf(ticket) >= slots) {

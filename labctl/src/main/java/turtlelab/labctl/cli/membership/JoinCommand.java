@@ -1,6 +1,5 @@
 package turtlelab.labctl.cli.membership;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -186,7 +185,7 @@ public final class JoinCommand implements Callable<Integer> {
     }
 
     private JoinRequest request(String name, String dataDir, Map<String, String> environment) {
-        var data = new DataDirProbe(Path.of(dataDir));
+        var data = new DataDirProbe(run.session().folder().resolve(dataDir));
         var size = number("CLUSTER_SIZE", flags.clusterSize, "-1", environment);
         var port = number("CLIENT_PORT", flags.clientPort, "2379", environment);
         require(size >= -1 && size <= MAX_MEMBERS, "--cluster-size: use -1 to " + MAX_MEMBERS);

@@ -1,0 +1,123 @@
+package turtlelab.features.hosting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.http.HttpClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.base.Clock;
+import turtlelab.common.fixture.LongTags;
+import turtlelab.common.fixture.StartsCluster;
+
+/** Twenty seats finish the first lesson. It prints their memory, idle CPU and command latency. */
+@StartsCluster
+@EnabledOnOs(OS.LINUX)
+@Tag(LongTags.LOAD)
+class FullClassIT {
+    private static final int SEATS = Integer.getInteger("class.seats", 20);
+
+    @TempDir Path folder;
+
+    @Test
+    @Timeout(value = 40, unit = TimeUnit.MINUTES)
+    void everyParticipantFinishesTheFirstLesson() throws Exception {
+        var client = HttpClient.newHttpClient();
+        try (var host =
+                        new ClassHost(
+                                folder,
+                                "labctl room serve --no-open --host-labs --listen 127.2.84.1");
+                var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var all = new ArrayList<ClassParticipant>();
+            var lessons = new ArrayList<Callable<String>>();
+            for (int seat = 1; seat <= SEATS; seat++) {
+                var participant = new ClassParticipant(client, host.link());
+                assertThat(participant.join(host.link(), "P" + seat)).contains("token");
+                participant.watch();
+                all.add(participant);
+                var network = "127.1." + seat;
+                lessons.add(() -> play(participant, network));
+            }
+            long began = Clock.SYSTEM.nanos();
+            for (var lesson : threads.invokeAll(lessons)) {
+                assertThat(lesson.get()).contains("The lesson is done");
+            }
+            System.out.printf("%d seats at once: %s%n", SEATS, Clock.SYSTEM.since(began));
+            measure(host, all);
+        } finally {
+            client.shutdownNow();
+        }
+    }
+
+    private static String play(ClassParticipant it, String network) throws Exception {
+        it.type("labctl lesson start first-cluster");
+        it.type("labctl start turtle1");
+        it.type("labctl ctl --command-timeout 5s put greeting hello");
+        advance(it);
+        it.type("labctl start");
+        var leader =
+                Pattern.compile("(?m)^(turtle\\d) .* leader ").matcher(it.type("labctl status"));
+        assertThat(leader.find()).isTrue();
+        it.type("labctl lesson answer " + leader.group(1));
+        advance(it);
+        it.type("etcdctl --endpoints %s.2:2379 put greeting hello".formatted(network));
+        it.type("etcdctl --endpoints %s.4:2379 get greeting".formatted(network));
+        advance(it);
+        it.type("labctl stop");
+        it.type("labctl start");
+        it.type("etcdctl get greeting");
+        return it.type("labctl lesson check");
+    }
+
+    private static void advance(ClassParticipant it) throws Exception {
+        assertThat(it.type("labctl lesson check") + it.type("labctl lesson next"))
+                .doesNotContain("Exit code");
+    }
+
+    private static void measure(ClassHost host, List<ClassParticipant> all) throws Exception {
+        for (var participant : all) {
+            participant.post("/present", Map.of()); // as an open page, or its view would close
+        }
+        var processes = host.listProcesses();
+        var before = sumCpu(processes);
+        var idle = Duration.ofSeconds(20);
+        Clock.SYSTEM.pause(idle);
+        double cores = (double) sumCpu(processes).minus(before).toMillis() / idle.toMillis();
+        var latencies = new ArrayList<Long>();
+        for (var participant : all) {
+            long began = Clock.SYSTEM.nanos();
+            assertThat(participant.type("etcdctl put a b")).contains("OK");
+            latencies.add(Clock.SYSTEM.since(began).toMillis());
+        }
+        var megabytes = new ArrayList<Long>();
+        for (var process : processes) {
+            var line = Files.readAllLines(Path.of("/proc/" + process.pid(), "smaps_rollup")).get(2);
+            megabytes.add(Long.parseLong(line.replaceAll("\\D", "")) * 1024 / 1_000_000);
+        }
+        Collections.sort(latencies);
+        Collections.sort(megabytes);
+        System.out.printf(
+                "PSS per seat: %d MB; of each process: %s%nidle: %.2f cores%nms for a put: %s%n",
+                megabytes.stream().mapToLong(it -> it).sum() / SEATS, megabytes, cores, latencies);
+    }
+
+    private static Duration sumCpu(List<ProcessHandle> processes) {
+        return processes.stream()
+                .flatMap(it -> it.info().totalCpuDuration().stream())
+                .reduce(Duration.ZERO, Duration::plus);
+    }
+}

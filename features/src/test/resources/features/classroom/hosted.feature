@@ -1,0 +1,52 @@
+@in-a-browser @only-local @only-turtled @hosted
+Feature: A class from one link
+  Participants need only a browser. Their labs run on the trainer's machine.
+
+  Scenario: Three participants finish lessons by typing, and one outlasts the server
+    Given a trainer hosts a class in another network namespace
+    When Ada opens the link, and takes a seat
+    Then Tab completes "labctl lesson start first" to "labctl lesson start first-cluster "
+    When the participant types "labctl lesson start first-cluster"
+    And the participant types the commands of step 1
+    And the participant goes on
+    And the participant types the commands of step 2
+    And the participant answers with what matches "(turtle\\d) .* leader "
+    And the participant goes on
+    And the tab is closed
+    And the server is killed, and started again
+    And Ada opens the link again
+    And the participant types the commands of step 3
+    And the participant goes on
+    And the participant types the commands of step 4
+    Then the participant reads "The lesson is done."
+    And the tab is closed
+
+    When Bo opens the link, and takes a seat
+    And the participant types "etcdctl lock job reboot"
+    Then the participant reads "Refused: the argument 'reboot'"
+    When the participant types "labctl lesson start election"
+    And the participant types the commands of step 1
+    And the participant goes on
+    And the participant types the commands of step 2
+    And the participant goes on
+    And the participant types the commands of step 3
+    And the participant types "labctl lesson answer turtle3"
+    And the participant goes on
+    And the participant types the commands of step 4
+    And the participant types "labctl lesson answer turtle3"
+    And the participant goes on
+    And the participant types the commands of step 5
+    Then the participant reads "The lesson is done."
+    And the tab is closed
+
+    When Cy opens the link, and takes a seat
+    And the participant types "labctl lesson start backup"
+    And the participant types the commands of step 1
+    And the participant goes on
+    And the participant types the commands of step 2
+    And the participant goes on
+    And the participant types the commands of step 3
+    And the participant answers with what matches "\"Revision\" : (\\d+)"
+    Then the participant reads "The lesson is done."
+    And the tab is closed
+    And the trainer sees 3 seats that are done, and opens the view of the last
