@@ -35,17 +35,14 @@ record SeatGate(Path folder, StartQueue queue, ConsoleLog log, Consumer<SeatMess
         if (!parsed.name().matches(ALWAYS)) {
             requireSpace();
         }
-        return startsNodes
-                ? queue.run(
-                        folder,
-                        place ->
-                                log.setStatus(
-                                        place == 0
-                                                ? ""
-                                                : "Waiting to start: you are number %d in the queue."
-                                                        .formatted(place)),
-                        command)
-                : command.getAsInt();
+        return startsNodes ? queue.run(folder, this::showPlace, command) : command.getAsInt();
+    }
+
+    private void showPlace(int place) {
+        log.setStatus(
+                place == 0
+                        ? ""
+                        : "Waiting to start: you are number %d in the queue.".formatted(place));
     }
 
     private void requireSpace() {

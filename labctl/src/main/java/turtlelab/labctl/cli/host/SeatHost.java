@@ -97,7 +97,7 @@ public final class SeatHost implements SeatDirectory, AutoCloseable {
                                 () ->
                                         new WebException(
                                                 507,
-                                                "All %d seats are taken. Ask the trainer to remove one."
+                                                "All %d seats are taken. Tell the trainer."
                                                         .formatted(seats.size())));
         var secrets =
                 new HostedSeat.Secrets(WebToken.generate().text(), WebToken.generate().text());

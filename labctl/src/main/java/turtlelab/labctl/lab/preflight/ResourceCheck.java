@@ -84,12 +84,12 @@ public record ResourceCheck(Engine engine, String heap, Path folder, Path proc) 
                         FEWER);
     }
 
-    /** The free bytes, and the minimum and recommended bytes per node. */
     /** The bytes that new processes can use without swapping; empty where that is unknown. */
     public OptionalLong availableMemory() {
         return meminfo("MemAvailable:");
     }
 
+    /** The free bytes, and the minimum and recommended bytes per node. */
     private record Need(int nodes, long free, long minimum, long enough) {}
 
     private static Diagnostic enough(String what, Need need, String fix) {

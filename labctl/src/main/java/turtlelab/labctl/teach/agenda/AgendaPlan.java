@@ -133,19 +133,17 @@ public record AgendaPlan(Agenda agenda, String text, Optional<Path> pack, List<E
                     source,
                     false);
         }
-        var found =
-                source.find(item.name())
-                        .orElseThrow(
-                                () ->
-                                        LabException.invalid(
-                                                "the agenda names the %s '%s', which is neither built in nor in its pack: see `labctl %s list`"
-                                                        .formatted(
-                                                                item.kind(),
-                                                                item.name(),
-                                                                item.kind())));
+        var found = source.find(item.name()).orElseThrow(() -> unknown(item));
         var lesson = isIncident ? found.parseIncident().lesson() : found.parse();
         return new Entry(
                 time, item.minutes().orElse(lesson.minutes()), item, List.of(found), source, isOwn);
+    }
+
+    private static LabException unknown(Agenda.Item item) {
+        return LabException.invalid(
+                ("the agenda names the %s '%s', which is neither built in nor in its pack:"
+                                + " see `labctl %s list`")
+                        .formatted(item.kind(), item.name(), item.kind()));
     }
 
     /** The rows for a room. The seed decides its random incidents. */

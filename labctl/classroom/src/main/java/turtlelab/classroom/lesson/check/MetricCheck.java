@@ -75,25 +75,17 @@ final class MetricCheck {
     }
 
     private static CheckResult testDefragmented(CheckContext context, String amount) {
-        var lab = context.lab();
-        var names =
-                lab.names(
-                        node ->
-                                lab.fact(LabFact.METRIC, node.name(), DEFRAGS)
-                                        .filter(
-                                                count ->
-                                                        !count.equals("0")
-                                                                || !lab.fact(
-                                                                                LabFact.PID,
-                                                                                node.name())
-                                                                        .equals(
-                                                                                context.base()
-                                                                                        .fact(
-                                                                                                LabFact
-                                                                                                        .PID,
-                                                                                                node
-                                                                                                        .name())))
-                                        .isPresent());
+        var names = context.lab().names(node -> isDefragmented(context, node.name()));
         return CheckResult.ofCount("defragmented", names, amount);
+    }
+
+    /** A restart resets the count, and may follow an offline defragmentation. */
+    private static boolean isDefragmented(CheckContext context, String node) {
+        var pid = context.lab().fact(LabFact.PID, node);
+        boolean isRestarted = !pid.equals(context.base().fact(LabFact.PID, node));
+        return context.lab()
+                .fact(LabFact.METRIC, node, DEFRAGS)
+                .filter(count -> isRestarted || !count.equals("0"))
+                .isPresent();
     }
 }
