@@ -56,11 +56,8 @@ public final class HostedClassSteps {
                         "link set lo up")) {
             ip("-n " + NAMESPACE + " " + it);
         }
-        host =
-                new ClassHost(
-                        folder,
-                        "ip netns exec %s labctl room serve --no-open --host-labs --agenda half-day --listen %s"
-                                .formatted(NAMESPACE, SERVER));
+        var serve = "labctl room serve --no-open --host-labs --agenda half-day --listen " + SERVER;
+        host = new ClassHost(folder, "ip netns exec " + NAMESPACE + " " + serve);
         cleanups.push(host);
         assertThat(host.output()).contains("Traffic is not encrypted");
     }

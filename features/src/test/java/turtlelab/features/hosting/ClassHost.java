@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.features.fixture.CommandLineLab;
-import turtlelab.labctl.teach.canary.SharedFile;
+import turtlelab.labctl.lab.SharedFile;
 
 /** A trainer's {@code labctl room serve --host-labs} in a folder of its own. */
 public final class ClassHost implements AutoCloseable {

@@ -9,7 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import turtlelab.common.text.AtomicFile;
-import turtlelab.labctl.teach.canary.SharedFile;
+import turtlelab.labctl.lab.SharedFile;
 
 /** The moves of a challenge, one JSON line each. Without its file nothing is logged. */
 public record MoveLog(Path file) {

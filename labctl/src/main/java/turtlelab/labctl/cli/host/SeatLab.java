@@ -10,7 +10,7 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.lesson.CapturingInvoker;
 import turtlelab.labctl.cli.support.ExitCodes;
 import turtlelab.labctl.cli.support.LabOptions;
-import turtlelab.labctl.teach.canary.SharedFile;
+import turtlelab.labctl.lab.SharedFile;
 import turtlelab.labctl.teach.lesson.IncidentStore;
 import turtlelab.labctl.teach.lesson.LessonChecker;
 import turtlelab.labctl.teach.lesson.LessonHost;

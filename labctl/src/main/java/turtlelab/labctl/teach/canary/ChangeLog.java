@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import turtlelab.common.text.AtomicFile;
 import turtlelab.labctl.lab.CommandLog;
+import turtlelab.labctl.lab.SharedFile;
 
 /** The file of the changes that nodes served during an incident. Only the canary writes it. */
 public record ChangeLog(Path folder) {

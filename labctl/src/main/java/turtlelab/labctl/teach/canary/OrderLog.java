@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import turtlelab.labctl.fault.FaultStore;
+import turtlelab.labctl.lab.SharedFile;
 
 /** The file of acknowledged orders, one per line. Only one process writes it at a time. */
 public final class OrderLog {

@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import turtlelab.common.client.AllKeysWatch;
 import turtlelab.common.client.GatewayException;
 import turtlelab.common.text.AtomicFile;
+import turtlelab.labctl.lab.SharedFile;
 
 /**
  * The shop's cache of the price. Like many real clients it reads once and then watches from the

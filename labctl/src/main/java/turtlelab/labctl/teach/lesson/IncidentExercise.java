@@ -19,7 +19,7 @@ import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.lab.EngineChoice;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.teach.canary.SharedFile;
+import turtlelab.labctl.lab.SharedFile;
 
 /** An incident as the lesson engine runs it: a hidden setup, a step of symptoms, and the repair. */
 public final class IncidentExercise {

@@ -20,8 +20,8 @@ import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.CommandLog;
 import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.SharedFile;
 import turtlelab.labctl.teach.canary.CanaryProcess;
-import turtlelab.labctl.teach.canary.SharedFile;
 
 /**
  * The stored state of a lab's incident. An open incident is in {@code incident.d} and survives

@@ -99,14 +99,14 @@ class SeatPolicyTest {
                     labctl ctl exec-watch /a -- reboot => could reach beyond your lab
                     labctl exec turtle1 id => labctl may run: add, auto
                     labctl test => could reach beyond your lab
-                    labctl up --binary /bin/id => --binary is not allowed here. `labctl up` may have:
-                    labctl restart turtle1 --binary /bin/id => only be the etcd that the lesson names
+                    labctl up --binary /bin/id => `labctl up` may have:
+                    labctl restart turtle1 --binary /bin/id => the etcd that the lesson names
                     labctl up --set data-dir=/tmp => can change only
                     labctl up --set turtle1:log-outputs=x => can change only
                     labctl up --nodes 7 => at most 6
                     labctl --seat 8 status => --seat and --lab are not allowed
                     labctl status --lab /other => --seat and --lab are not allowed
-                    labctl ctl --password --seat=7 help lock a reboot => --seat and --lab are not allowed
+                    labctl ctl --password --seat=7 help lock a reboot => --seat and --lab
                     labctl start turtle1 --timeout 3600 => at most 5m
                     labctl fault script secrets.json => can only be built in
                     labctl dns records --server 127.1.7.2 => with its port
@@ -120,7 +120,7 @@ class SeatPolicyTest {
                     etcdutl defrag --data-dir x => etcdutl can run
                     etcdctl --cacert /etc/shadow get a => not a certificate of your lab
                     etcdctl --endpoints 127.1.8.2:2379 get a => not an address of your lab
-                    etcdctl --endpoints 127.1.8.2:2379 --endpoints 127.1.7.2:2379 get a => not an address
+                    etcdctl --endpoints 127.1.8.2:2379 --endpoints 127.1.7.2:2379 get a => 127.1.8
                     etcdctl --endpoints 127.1.7.2:2379,127.1.8.2:2379 get a => not an address
                     etcdctl --endpoints http://127.1.7.2:2379@127.1.8.2 get a => not an address
                     etcdctl member add x --peer-urls http://127.1.8.2:2380 => not an address

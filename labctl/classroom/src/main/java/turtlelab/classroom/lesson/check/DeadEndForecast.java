@@ -22,8 +22,8 @@ public record DeadEndForecast(StepHistory history, List<StepCondition> condition
             effects.put(verb, healed(lab));
         }
         for (var node : lab.nodes()) {
-            effects.put("kill " + node.name(), stopped(lab, node));
-            effects.put("pause " + node.name(), stopped(lab, node));
+            effects.put("kill " + node.name(), inState(lab, node, ObservedLab.State.STOPPED));
+            effects.put("pause " + node.name(), inState(lab, node, ObservedLab.State.PAUSED));
             effects.put("remove " + node.name(), removed(lab, node));
         }
         lab.keys().keySet().forEach(key -> effects.put("delete " + key, deleted(lab, key)));
@@ -65,12 +65,12 @@ public record DeadEndForecast(StepHistory history, List<StepCondition> condition
                 facts);
     }
 
-    private static ObservedLab stopped(ObservedLab lab, ObservedLab.Node node) {
+    private static ObservedLab inState(
+            ObservedLab lab, ObservedLab.Node node, ObservedLab.State state) {
         var nodes = new ArrayList<>(lab.nodes());
         nodes.set(
                 nodes.indexOf(node),
-                new ObservedLab.Node(
-                        node.name(), node.client(), node.peer(), ObservedLab.State.STOPPED, 0));
+                new ObservedLab.Node(node.name(), node.client(), node.peer(), state, 0));
         return new ObservedLab(
                 nodes,
                 lab.leader(),

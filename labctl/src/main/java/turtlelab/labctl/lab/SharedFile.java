@@ -1,4 +1,4 @@
-package turtlelab.labctl.teach.canary;
+package turtlelab.labctl.lab;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

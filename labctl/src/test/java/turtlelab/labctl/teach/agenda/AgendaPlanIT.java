@@ -21,7 +21,7 @@ import turtlelab.labctl.teach.incident.IncidentLauncher;
 import turtlelab.labctl.teach.lesson.BuiltInLessons;
 
 /** Tests of agendas: their file, the check before a class, and the handout. */
-class AgendaPlanTest {
+class AgendaPlanIT {
     private static final ProgramLocator PROGRAMS = ProgramLocator.ofThisMachine(Map.of());
     private static final long GB = 1_000_000_000;
 
