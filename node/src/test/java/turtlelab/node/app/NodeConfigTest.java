@@ -22,6 +22,15 @@ final class NodeConfigTest {
     @TempDir Path directory;
 
     @Test
+    void aRestoredMemberNeedsNoAdvertisedPeerUrl() throws Exception {
+        Files.createFile(Files.createDirectories(directory.resolve("member/snap")).resolve("db"));
+
+        var config = config("--data-dir=" + directory, "--listen-peer-urls=http://0.0.0.0:2380");
+
+        assertThat(config.urls().listenPeer()).hasToString("http://0.0.0.0:2380");
+    }
+
+    @Test
     void theDefaultsAreEtcds() throws ConfigException {
         var config = config();
         assertThat(config.name()).isEqualTo("default");

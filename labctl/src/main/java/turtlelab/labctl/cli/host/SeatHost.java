@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -167,10 +168,12 @@ public final class SeatHost implements SeatDirectory, AutoCloseable {
                 new HostedLearner(
                         settings.learners().apply(seat.options()),
                         seatLinks.join().apply(seat.secrets().trainer()));
+        // Unlike a laptop's seat, this one must not expire: it holds the participant's progress.
+        var neverLater = InstantSource.fixed(Instant.ofEpochMilli(membership.joined()));
         while (true) {
             try {
                 var _ =
-                        new SeatSession(seatFolder(number), learner, time, InstantSource.system())
+                        new SeatSession(seatFolder(number), learner, time, neverLater)
                                 .run(membership, seat.room());
                 break;
             } catch (LabException | UncheckedIOException _) {

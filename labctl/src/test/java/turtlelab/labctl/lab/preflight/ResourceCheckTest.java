@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.labctl.lab.Engine;
 
@@ -50,5 +52,14 @@ class ResourceCheckTest {
         var none = folder.resolve("none");
         var memory = new ResourceCheck(Engine.TURTLED, "256m", folder, none).memory(3, 3);
         assertThat(memory.level()).isEqualTo(Diagnostic.Level.NOTE);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aVolumeOfUnknownSizeIsOnlyNoted() {
+        var disk = new ResourceCheck(Engine.TURTLED, "256m", Path.of("/proc")).disk(3);
+
+        assertThat(disk.level()).isEqualTo(Diagnostic.Level.NOTE);
+        assertThat(disk.what()).contains("free space unknown");
     }
 }
