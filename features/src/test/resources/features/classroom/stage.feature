@@ -17,16 +17,16 @@ Feature: Raft on the projector
     Then the page says "This ends the step"
     When she presses "Cancel"
     And she presses "All controls"
-    And she delivers all messages until the stage announces "commits “report”"
-    Then the lesson says "This step cannot be completed any more"
-    When she presses "Retry"
-    And she confirms for the lesson
     And she delivers "AppendEntries from turtle1 to turtle2"
     And she delivers "AppendEntries accepted from turtle2"
     Then the lesson says "This step is done."
     When she presses "Next"
     Then the lesson says "Step 3 of"
-    When she presses "no"
+    When she delivers all messages until the stage announces "commits “report”"
+    Then the lesson says "This step cannot be completed any more"
+    When she presses "Retry"
+    And she confirms for the lesson
+    And she presses "no"
     And she clicks on turtle1
     And she has "Kill" done
     And she clicks on turtle3

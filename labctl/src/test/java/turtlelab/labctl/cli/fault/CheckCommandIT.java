@@ -86,7 +86,7 @@ class CheckCommandIT {
         var all = check("--workload all --seed 7 --json --history all.jsonl");
         assertThat(all.err())
                 .contains(
-                        "Skipping the workloads [compaction, defragmentation, old-txn]", "seed 7");
+                        "Skipping the workloads [compaction, defragmentation, old-txn,", "seed 7");
         assertThat(Json.read(all.out()).at("/command").asText())
                 .contains("--workload all", "--seed 7");
         assertThat(folder.resolve("all.jsonl"))
