@@ -10,7 +10,7 @@ Feature: A class from one link
     And the participant types the commands of step 1
     And the participant goes on
     And the participant types the commands of step 2
-    And the participant answers with what matches "(turtle\\d) .* leader "
+    And the participant answers with what matches "(turtle[0-9]) .* leader "
     And the participant goes on
     And the tab is closed
     And the server is killed, and started again
@@ -46,7 +46,7 @@ Feature: A class from one link
     And the participant types the commands of step 2
     And the participant goes on
     And the participant types the commands of step 3
-    And the participant answers with what matches "\"Revision\" : (\\d+)"
+    And the participant answers with what matches "\"Revision\" : ([0-9]+)"
     Then the participant reads "The lesson is done."
     And the tab is closed
     And the trainer sees 3 seats that are done, and opens the view of the last

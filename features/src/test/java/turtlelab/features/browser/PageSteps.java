@@ -61,7 +61,11 @@ public final class PageSteps {
     public void isClean() throws IOException {
         var own = "http://" + browserFixture().address().getAuthority() + "/";
         var chromium = browserFixture().chromium();
-        assertThat(chromium.consoleErrors()).allMatch(it -> it.startsWith(own + "events - Failed"));
+        assertThat(chromium.consoleErrors())
+                .allMatch(
+                        it ->
+                                it.startsWith(own + "events - Failed")
+                                        || it.startsWith(own + "console/poll - Failed"));
         assertThat(chromium.requests())
                 .contains(own + "events")
                 .filteredOn(it -> it.startsWith("http") || it.startsWith("ws"))

@@ -34,7 +34,7 @@ export class Sequence {
     const names = lab?.nodes ?? [];
     byId("sequence").style.setProperty("--lanes", String(Math.max(1, names.length)));
     const short = (/** @type {string} */ it) => (names.length > 4 ? it.replace("turtle", "t") : it);
-    byId("lanes").replaceChildren(...names.map((name) => element("b", {}, short(name))));
+    byId("lanes").replaceChildren(...names.map((name) => element("strong", {}, short(name))));
     const before = this.#rows;
     this.#rows = new Map([...sent, ...held.slice(0, MAX_HELD)].map((message) => {
       const text = label(message, state);
