@@ -6,6 +6,7 @@ import static turtlelab.features.browser.BrowserFixture.browserFixture;
 import io.cucumber.java.en.Then;
 import io.cucumber.java.en.When;
 import java.io.IOException;
+import org.openqa.selenium.By;
 import turtlelab.classroom.lesson.MarkdownHtml;
 
 /** Steps for the lesson list, the lesson panel and the incident panel. */
@@ -46,6 +47,9 @@ public final class LessonSteps {
             }
         }
         theLessonSays("The lesson is done.");
+        assertThat(page().driver().findElement(By.id("strips")).getSize().width)
+                .as("the width of the logs")
+                .isGreaterThan(200);
         Screenshots.save("lesson-" + name, page());
     }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import turtlelab.common.text.AtomicFile;
+import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.local.DetachedProcess;
@@ -55,8 +56,8 @@ record BackgroundClients(ProgressStore store) {
         }
     }
 
-    long countRunning() {
-        return all().stream().filter(it -> it.process().isPresent()).count();
+    List<Long> listPids() {
+        return all().stream().flatMap(it -> it.process().stream()).map(NodeProcess::pid).toList();
     }
 
     List<DetachedProcess> all() {

@@ -21,7 +21,10 @@ record MoveRepeater(LiveLab lab, LessonLineRunner runner, LessonProgress progres
     /** The start of the result when the rule has made a difference. */
     static final String STOPPED = "The rule stops ";
 
-    /** A client has to start, and a restarted node has to connect. */
+    /** A client has to start, perhaps beside a whole class. */
+    private static final Duration CLIENT_TIMEOUT = Duration.ofMinutes(1);
+
+    /** A restarted node has to connect. */
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -105,15 +108,15 @@ record MoveRepeater(LiveLab lab, LessonLineRunner runner, LessonProgress progres
     /** Returns once the request has caused a message or an entry, or its client has exited. */
     private Optional<String> request(Move move, TimeController time) throws InterruptedException {
         var clients = new BackgroundClients(runner.checker().store());
-        long running = clients.countRunning();
+        var earlier = clients.listPids(); // they may exit meanwhile
         var before = List.of(time.held(), time.summarize());
         var problem =
                 runner.execute(
                         new LessonLine.Background(new LessonLine.Run(move.words(), false, "")),
                         progress);
-        var deadline = Deadline.in(TIMEOUT, lab.time());
+        var deadline = Deadline.in(CLIENT_TIMEOUT, lab.time());
         while (problem.isEmpty()
-                && clients.countRunning() > running
+                && !earlier.containsAll(clients.listPids())
                 && before.equals(List.of(time.held(), time.summarize()))
                 && !deadline.isOver()) {
             lab.time().pause(POLL_INTERVAL);
