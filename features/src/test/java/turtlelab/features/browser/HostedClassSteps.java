@@ -152,12 +152,12 @@ public final class HostedClassSteps {
         page.await(
                 "all are done", () -> page.text("#table").split("\\bdone\\b", -1).length > seats);
         Screenshots.save("hosted-room", page);
-        page.visit(
-                URI.create(
-                        page.driver()
-                                .findElements(By.linkText("View"))
-                                .getLast()
-                                .getDomProperty("href")));
+        var first = page.driver().getWindowHandle();
+        page.click("#table button[value=view]", seats - 1);
+        page.await("a second tab", () -> page.driver().getWindowHandles().size() == 2);
+        page.driver().getWindowHandles().stream()
+                .filter(it -> !it.equals(first))
+                .forEach(page.driver().switchTo()::window);
         page.awaitText("#transcript", "snapshot restore");
     }
 

@@ -28,6 +28,7 @@ import turtlelab.labctl.lab.LiveLab;
 public record TimeController(LiveLab lab, boolean isVisible) {
 
     private static final int DELAYS_PER_TIMEOUT = 10;
+    private static final Duration PRE_VOTE_INTERVAL = Duration.ofSeconds(1);
     private static final Duration ELECTION_POLL = Duration.ofMillis(200);
     private static final Duration DEFAULT_ELECTION_TIMEOUT = Duration.ofSeconds(1);
 
@@ -170,21 +171,30 @@ public record TimeController(LiveLab lab, boolean isVisible) {
         call(
                 control -> {
                     control.set(ClockSpeed.HUNDREDTH, Duration.ZERO);
-                    var _ = deadline.await(ELECTION_POLL, () -> campaign(node));
+                    var retry = Deadline.in(Duration.ZERO, lab.time());
+                    while (!deadline.isOver() && !campaign(node, retry.isOver())) {
+                        if (retry.isOver()) {
+                            retry = Deadline.in(PRE_VOTE_INTERVAL, lab.time());
+                        }
+                        lab.time().pause(ELECTION_POLL);
+                    }
                     control.set(ClockSpeed.FULL, Duration.ZERO);
                     return node;
                 });
     }
 
-    /** Returns whether it leads. A pre-vote changes no term, so it may be repeated. */
-    private boolean campaign(String node) {
+    /**
+     * Returns whether it leads. A lost pre-vote is repeated, but seldom: if its responses arrive
+     * just before the timer expires, a term is skipped.
+     */
+    private boolean campaign(String node, boolean mayRepeat) {
         try (var inspector = ClusterInspector.of(lab)) {
             var role =
                     Optional.ofNullable(inspector.poll().get(node))
                             .map(it -> it.standing().office())
                             .orElse(RaftStatusReport.RaftRole.CANDIDATE);
             if (role == RaftStatusReport.RaftRole.FOLLOWER
-                    || role == RaftStatusReport.RaftRole.ASKING) {
+                    || (mayRepeat && role == RaftStatusReport.RaftRole.ASKING)) {
                 var _ = inspector.expireTimer(node);
             }
             return role == RaftStatusReport.RaftRole.LEADER;
