@@ -103,14 +103,19 @@ public final class Node implements AutoCloseable {
             opening.add(V2Expiry.start(replica, time));
             opening.add(LeaderStatusLogger.start(replica, network));
             opening.add(ClusterVersionMonitor.start(replica, network));
-            var clientUrls = config.urls().advertiseClient().texts();
-            opening.add(MemberPublisher.start(replica, config.name(), clientUrls));
-            if (config.discovery() instanceof DiscoveryMethod.Elastic) {
-                opening.add(LearnerPromoter.start(replica, members));
-            }
+            startMembershipTasks(opening, config, replica, members);
             opening.add(factory.reconciler(replica));
             var inspector = new RaftInspector(engine, replica, port::failures);
             return new Node(replica, members, inspector, shutdown, opening.keep());
+        }
+    }
+
+    private static void startMembershipTasks(
+            Closer opening, NodeConfig config, Replica replica, MemberService members) {
+        var clientUrls = config.urls().advertiseClient().texts();
+        opening.add(MemberPublisher.start(replica, config.name(), clientUrls));
+        if (config.discovery() instanceof DiscoveryMethod.Elastic) {
+            opening.add(LearnerPromoter.start(replica, members));
         }
     }
 

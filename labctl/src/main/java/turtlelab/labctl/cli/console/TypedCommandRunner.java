@@ -36,6 +36,7 @@ import turtlelab.labctl.tools.ToolInstaller;
 /** A runner of one line of the command box. It runs in this process, and no shell reads it. */
 public record TypedCommandRunner(LabOptions options, CommandGate gate) {
     private static final Pattern API = Pattern.compile("ETCDCTL_API=([23]) +(.*)");
+    private static final Set<String> ENDPOINT_FLAGS = Set.of("endpoints", "endpoint", "peers");
     private static final String NEEDS_NO_LAB =
             "v3 (help|version|snapshot (status|restore))|labctl(?! (auto|check|join)).*";
     private static final String STARTS_NODES =
@@ -124,35 +125,25 @@ public record TypedCommandRunner(LabOptions options, CommandGate gate) {
         if (command.name().matches("v3 snapshot (status|restore)") && tools.hasRealEtcdutl()) {
             return runReal(command, toEtcdutl(command), "", out);
         }
-        var session =
-                session(
-                        run.input(),
-                        variables,
-                        out,
-                        lab.filter(
-                                _ ->
-                                        Collections.disjoint(
-                                                        command.flags().keySet(),
-                                                        Set.of("endpoints", "endpoint", "peers"))
-                                                && run.command().equals("etcdctl")));
+        boolean needsEndpoints =
+                run.command().equals("etcdctl")
+                        && Collections.disjoint(command.flags().keySet(), ENDPOINT_FLAGS);
+        var session = session(run.input(), variables, out, lab.filter(_ -> needsEndpoints));
         boolean startsNodes =
                 command.name().matches(STARTS_NODES)
                         || (command.name().equals("labctl lesson next") && tools.nextCreatesLab());
         return gate.pass(
                 command,
                 startsNodes,
-                () ->
-                        ShutdownHook.callEmbedded(
-                                () -> {
-                                    checkLab(
-                                            command,
-                                            options.find()); // it may have changed in the queue
-                                    return run.command().equals("etcdctl")
-                                            ? options.invoker()
-                                                    .callEtcdctl(
-                                                            session, args.subList(1, args.size()))
-                                            : options.invoker().call(session, args);
-                                }));
+                () -> ShutdownHook.callEmbedded(() -> call(allowed, session)));
+    }
+
+    private int call(SeatPolicy.Allowed allowed, CliSession session) {
+        checkLab(allowed.command(), options.find()); // it may have changed in the queue
+        var args = allowed.args();
+        return args.getFirst().equals("etcdctl")
+                ? options.invoker().callEtcdctl(session, args.subList(1, args.size()))
+                : options.invoker().call(session, args);
     }
 
     /** Without a lab, a client would fall back to an address of this machine. */

@@ -75,12 +75,7 @@ enum ValueRule {
                     require(
                             value.matches("[0-" + MAX_NODES + "]"),
                             what + " is at most " + MAX_NODES + " here");
-            case BRIEF ->
-                    require(
-                            GoDuration.parse(value.matches("[0-9]+") ? value + "s" : value)
-                                    .filter(it -> it.compareTo(Duration.ofMinutes(5)) <= 0)
-                                    .isPresent(),
-                            what + " is a duration of at most 5m here");
+            case BRIEF -> require(isBrief(value), what + " is a duration of at most 5m here");
             case SCRIPT ->
                     require(value.matches("[a-z0-9,-]+"), what + " can only be built in here");
             case MEMBERS -> ADDRESS.check(what, value.replaceAll("(^|,)[\\w.-]+=", "$1"), scope);
@@ -103,13 +98,20 @@ enum ValueRule {
                     require(
                             !value.isEmpty() && value.equals(scope.newerEtcd()),
                             what + " can only be the etcd that the lesson names");
-            case SETTING ->
-                    require(
-                            value.matches(
-                                    "([\\w-]+:)?(%s)=[\\w.]*"
-                                            .formatted(String.join("|", SETTINGS))),
-                            what + " can change only " + String.join(", ", SETTINGS));
+            case SETTING -> checkSetting(what, value);
         }
+    }
+
+    private static boolean isBrief(String value) {
+        return GoDuration.parse(value.matches("[0-9]+") ? value + "s" : value)
+                .filter(it -> it.compareTo(Duration.ofMinutes(5)) <= 0)
+                .isPresent();
+    }
+
+    private static void checkSetting(String what, String value) {
+        require(
+                value.matches("([\\w-]+:)?(%s)=[\\w.]*".formatted(String.join("|", SETTINGS))),
+                what + " can change only " + String.join(", ", SETTINGS));
     }
 
     private static void checkAddresses(String list, LessonScope scope) {

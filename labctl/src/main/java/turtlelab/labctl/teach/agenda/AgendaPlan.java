@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import turtlelab.classroom.lesson.Agenda;
 import turtlelab.classroom.lesson.Lesson;
+import turtlelab.classroom.lesson.LessonRequirement;
 import turtlelab.classroom.lesson.format.AgendaParser;
 import turtlelab.classroom.lesson.format.InvalidLessonException;
 import turtlelab.classroom.lesson.format.LessonCatalog;
@@ -129,7 +130,7 @@ public record AgendaPlan(Agenda agenda, String text, Optional<Path> pack, List<E
                     time,
                     item.minutes().orElse(RANDOM_MINUTES),
                     item,
-                    source.sources(),
+                    source.sources().stream().filter(it -> suitsEngine(it, item)).toList(),
                     source,
                     false);
         }
@@ -137,6 +138,11 @@ public record AgendaPlan(Agenda agenda, String text, Optional<Path> pack, List<E
         var lesson = isIncident ? found.parseIncident().lesson() : found.parse();
         return new Entry(
                 time, item.minutes().orElse(lesson.minutes()), item, List.of(found), source, isOwn);
+    }
+
+    private static boolean suitsEngine(RawLesson incident, Agenda.Item item) {
+        return !item.engine().startsWith("etcd")
+                || !incident.parseIncident().lesson().needs().contains(LessonRequirement.TURTLED);
     }
 
     private static LabException unknown(Agenda.Item item) {

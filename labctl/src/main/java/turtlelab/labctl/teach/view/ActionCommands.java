@@ -2,6 +2,7 @@ package turtlelab.labctl.teach.view;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import turtlelab.classroom.action.LabAction;
@@ -60,18 +61,18 @@ record ActionCommands(LabViewState view, Function<String, String> endpoints) {
             case LESSON_RUN -> line("lesson run", params.getFirst());
             case LESSON_ANSWER -> line("lesson answer --", params.getFirst());
             case LESSON_PREDICT -> line("lesson predict", params.getFirst());
-            case LESSON_CHECK -> line("lesson check");
-            case LESSON_HINT -> line("lesson hint");
-            case LESSON_SOLVE -> line("lesson solve");
-            case LESSON_RESET -> line("lesson reset");
-            case LESSON_NEXT -> line("lesson next");
+            case LESSON_CHECK, LESSON_HINT, LESSON_SOLVE -> lineNamedBy(action);
+            case LESSON_RESET, LESSON_NEXT, INCIDENT_HINT, INCIDENT_FINISH -> lineNamedBy(action);
             case ACCEPT_OFFER -> line(params.getFirst());
             case INCIDENT_START -> line("incident start", params.getFirst());
             case INCIDENT_START_ETCD -> line("incident start --engine etcd", params.getFirst());
-            case INCIDENT_HINT -> line("incident hint");
-            case INCIDENT_FINISH -> line("incident finish");
+
             case INCIDENT_GIVE_UP -> line("incident finish --give-up");
         };
+    }
+
+    private static List<String> lineNamedBy(LabAction action) {
+        return List.of(action.verb().name().toLowerCase(Locale.ROOT).split("_", -1));
     }
 
     /** The command line, quoted for a shell. */

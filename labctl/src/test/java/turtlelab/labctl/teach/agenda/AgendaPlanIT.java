@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.lab.preflight.Diagnostic;
@@ -97,5 +98,15 @@ class AgendaPlanIT {
                 .doesNotContain("☑", "Every member has all keys", "molasses", "<b>", "{turtle1}");
         assertThat(new HandoutWriter(plan, true).render())
                 .contains("☑ one", "Every member has all keys", "Incident molasses");
+    }
+
+    @Test
+    void aRandomIncidentOnEtcdIsNoneThatNeedsTurtled() throws IOException {
+        var entry = load("[{incident: random, engine: etcd}]").entries().getFirst();
+
+        assertThat(entry.exercises())
+                .extracting(RawLesson::name)
+                .contains("molasses")
+                .doesNotContain("time-travel");
     }
 }
