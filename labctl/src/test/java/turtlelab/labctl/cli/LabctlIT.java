@@ -42,7 +42,7 @@ class LabctlIT {
         assertThat(up.exitCode()).isZero();
         assertThat(up.out())
                 .contains("http://127.2.1.2:2379,http://127.2.1.3:2379,http://127.2.1.4:2379")
-                .contains("etcdctl --endpoints http://127.2.1.2:2379 cluster-health");
+                .contains("etcdctl --endpoints http://127.2.1.2:2379,", " endpoint health");
     }
 
     @Test
