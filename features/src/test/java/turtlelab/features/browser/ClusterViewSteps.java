@@ -72,6 +72,7 @@ public final class ClusterViewSteps {
     }
 
     @Then("the old leader is shown as stopped, with its last known log")
+    @Then("the old leader is shown as stopped, and its log as not known")
     public void isShownAsStopped() {
         page().await("it is stopped", () -> shown(chosen.name() + ", stopped") == 1);
         assertThat(page().text("#logs .stale"))
