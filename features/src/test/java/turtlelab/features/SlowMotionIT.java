@@ -160,7 +160,7 @@ class SlowMotionIT {
         var leader = leader();
         try (var _ = new LabMonitor(() -> Optional.of(lab), journal, lab.time(), List.of())) {
             var deadline = Deadline.in(TIMEOUT, lab.time());
-            while (seen(LabEvent.Moment.class).noneMatch(it -> it.text().contains("OutOfRange"))) {
+            while (seen(LabEvent.Moment.class).noneMatch(it -> it.text().contains("no such rev"))) {
                 assertThat(deadline.isOver()).as("over, after %s", seen).isFalse();
                 var update = journal.poll(journal.poll(0).last());
                 if (update.view().log(leader.name()).flatMap(LabEvent.Log::last).isPresent()) {
