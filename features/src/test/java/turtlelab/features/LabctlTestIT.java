@@ -48,11 +48,14 @@ class LabctlTestIT {
                 lab.run(
                         command(
                                 """
-                                Scenario: X
+                                Scenario Outline: X
                                   Given a healthy lab of 1 turtle
                                   When the fault "clock-offset turtle1 +1m" is injected
                                   And billing puts "X" = "gold X"
                                   Then billing reads "X" = "silver"
+                                  Examples:
+                                    | colour | literal |
+                                    | grün   | &ouml;  |
                                 """
                                         .replace("X", MARKUP)));
 
@@ -66,6 +69,8 @@ class LabctlTestIT {
                         "turtle1.log",
                         "injected: clock-offset turtle1",
                         "&#60;img src=x",
+                        ">gr&uuml;n<",
+                        ">&#38;ouml;<",
                         "on local, without TLS")
                 .doesNotContainIgnoringCase("<img src=x");
     }

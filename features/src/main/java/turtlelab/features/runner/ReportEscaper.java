@@ -4,12 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Set;
 import java.util.regex.Pattern;
-import turtlelab.common.base.Json;
 
 /**
  * A filter that keeps user text from becoming markup in Serenity's report, whose templates escape
@@ -21,6 +17,9 @@ final class ReportEscaper {
     private static final Pattern HTML = Pattern.compile("[<>&\"'\\\\]");
     private static final Pattern HTML_OR_MARKDOWN = Pattern.compile("[<>&\"'\\\\\\[*_`$]");
     private static final Pattern MASKED = Pattern.compile("[\\uF720-\\uF77E]");
+
+    /** As in a table of examples. It is never the user's text, whose ampersands are masked. */
+    private static final Pattern ESCAPED_TWICE = Pattern.compile("&amp;([a-zA-Z]\\w*;)");
 
     /** The fields of an outcome that are not shown as prose, and may be parsed. */
     private static final Set<String> STRUCTURED =
@@ -39,9 +38,9 @@ final class ReportEscaper {
 
     private ReportEscaper() {}
 
-    /** Rewrites the JSON file of a scenario's outcome. */
-    static void mask(Path outcome) throws IOException {
-        Files.writeString(outcome, Json.write(masked("", Json.read(Files.readString(outcome)))));
+    /** Masks the text in a scenario's outcome, in place. */
+    static void mask(ObjectNode outcome) {
+        var _ = masked("", outcome);
     }
 
     private static JsonNode masked(String field, JsonNode json) {
@@ -68,7 +67,7 @@ final class ReportEscaper {
 
     /** Rewrites the text of a rendered page. */
     static String unmask(String page) {
-        return MASKED.matcher(page)
+        return MASKED.matcher(ESCAPED_TWICE.matcher(page).replaceAll("&$1"))
                 .replaceAll(it -> "&#%d;".formatted(it.group().charAt(0) - PRIVATE_USE));
     }
 }

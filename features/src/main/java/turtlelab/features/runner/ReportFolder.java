@@ -2,6 +2,7 @@ package turtlelab.features.runner;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cucumber.core.plugin.SerenityReporterParallel;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.util.regex.Matcher;
 import net.thucydides.core.reports.html.HtmlAggregateStoryReporter;
 import org.apache.commons.text.StringEscapeUtils;
 import turtlelab.common.base.IoErrors;
+import turtlelab.common.base.Json;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.labctl.cli.support.OptionValues;
 
@@ -105,8 +107,11 @@ record ReportFolder(Path path) {
     }
 
     void renderHtml(String tested) throws IOException {
-        for (var outcome : entries(outcomes(), ".json")) {
+        for (var file : entries(outcomes(), ".json")) {
+            var outcome = (ObjectNode) Json.read(Files.readString(file));
+            StepDurations.correct(outcome);
             ReportEscaper.mask(outcome);
+            Files.writeString(file, Json.write(outcome));
         }
         var reporter = new HtmlAggregateStoryReporter("labctl test");
         reporter.setOutputDirectory(path.toFile());
