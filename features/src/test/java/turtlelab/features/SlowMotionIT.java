@@ -144,6 +144,7 @@ class SlowMotionIT {
         assertThat(seen(LabEvent.Message.class).filter(it -> it.number() == append.number()))
                 .extracting(LabEvent.Message::fate)
                 .containsExactly(LabEvent.Delivery.HELD, LabEvent.Delivery.PASSED);
+        await(() -> seen(LabEvent.Clock.class).anyMatch(it -> it.rate() == 0));
         assertThat(seen(LabEvent.Clock.class))
                 .extracting(LabEvent.Clock::rate)
                 .containsExactly(1.0, 0.0);
@@ -353,6 +354,8 @@ class SlowMotionIT {
     }
 
     private List<LabEventSource> sources() {
-        return RaftEventSources.sources(() -> lab, _ -> {});
+        var all = new ArrayList<>(RaftEventSources.sources(() -> lab, _ -> {}));
+        all.add(RaftEventSources.clock(() -> lab));
+        return all;
     }
 }
