@@ -14,7 +14,8 @@ class StepDurationsTest {
                 (ObjectNode)
                         Json.read(
                                 """
-                                {"startTime": "T00Z", "endTime": "T20Z", "duration": 7000, "testSteps": [
+                                {"startTime": "T00Z", "endTime": "T20Z", "duration": 7000,
+                                  "testSteps": [
                                   {"startTime": "T00Z", "duration": 7000},
                                   {"startTime": "T08Z", "duration": 30000, "children": [
                                     {"startTime": "T08Z", "duration": 2000},
