@@ -31,8 +31,7 @@ final class StepDurations {
                 long millis = Math.min(step.path("duration").asLong(), most);
                 step.put("duration", millis);
                 limit(step.path("children"), start.plus(Duration.ofMillis(millis)));
-                // A skipped step is dated later than the scenario's end.
-                end = start.isBefore(end) ? start : end;
+                end = start;
             }
         }
     }

@@ -20,7 +20,7 @@ class StepDurationsTest {
                                   {"startTime": "T08Z", "duration": 30000, "children": [
                                     {"startTime": "T08Z", "duration": 2000},
                                     {"startTime": "T11Z", "duration": 27000},
-                                    {"startTime": "T38Z", "duration": 0}]},
+                                    {"startTime": "T12Z", "duration": 0}]},
                                   {"startTime": "T12Z", "duration": 26000}]}
                                 """
                                         .replace("\"T", "\"2026-01-01T10:00:"));
