@@ -3,6 +3,7 @@ package turtlelab.labctl.check;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import turtlelab.checker.workload.HistoryRecorder;
 import turtlelab.common.base.Clock;
@@ -20,6 +21,7 @@ public final class CheckRun {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration ANOMALY_TIMEOUT = Duration.ofSeconds(30);
 
     private final HistoryRecorder recorder;
     private final Clock time;
@@ -41,10 +43,10 @@ public final class CheckRun {
         if (lab.isPresent()) {
             try (var monitor = new NodeMonitor(lab.get(), recorder, output);
                     var _ = new FaultListener(lab.get(), it -> recordFault(it, monitor))) {
-                loadAndCatchUp(() -> runScript(lab.get(), script, options));
+                loadAndCatchUp(() -> runScript(lab.get(), script, options), options);
             }
         } else {
-            loadAndCatchUp(() -> continueFor(options.length().orElseThrow()));
+            loadAndCatchUp(() -> continueFor(options.length().orElseThrow()), options);
         }
         var _ = Thread.interrupted(); // a late Ctrl-C must not cost the verdict
         recorder.end();
@@ -54,8 +56,12 @@ public final class CheckRun {
         void run() throws InterruptedException;
     }
 
-    private void loadAndCatchUp(Phase load) {
-        untilInterrupted(load);
+    private void loadAndCatchUp(Phase load, Options options) {
+        untilInterrupted(
+                () -> {
+                    load.run();
+                    awaitAnomaly(options.isAnomalyPending());
+                });
         output.accept("Waiting for all members to catch up.");
         untilInterrupted(recorder::catchUp);
     }
@@ -93,8 +99,30 @@ public final class CheckRun {
      *
      * @param length empty to run it to its end
      * @param force whether its faults may cause quorum loss
+     * @param isAnomalyPending whether a requested anomaly has yet to be injected
      */
-    public record Options(Optional<Duration> length, Duration recovery, boolean force) {}
+    public record Options(
+            Optional<Duration> length,
+            Duration recovery,
+            boolean force,
+            BooleanSupplier isAnomalyPending) {}
+
+    /** A short run on a slow machine may have had no request that the anomaly applies to. */
+    private void awaitAnomaly(BooleanSupplier isPending) throws InterruptedException {
+        if (isPending.getAsBoolean()) {
+            output.accept("Continuing until the anomaly has been injected.");
+        }
+        for (var end = Deadline.in(ANOMALY_TIMEOUT, time);
+                isPending.getAsBoolean();
+                time.pause(POLL_INTERVAL)) {
+            if (end.isOver()) {
+                recorder.aborted(
+                        "the anomaly was never injected: choose a --workload that it applies to");
+                return;
+            }
+            poll();
+        }
+    }
 
     private void continueFor(Duration length) throws InterruptedException {
         for (var end = Deadline.in(length, time); !end.isOver(); time.pause(POLL_INTERVAL)) {

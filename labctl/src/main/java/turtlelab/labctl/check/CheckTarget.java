@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
-import turtlelab.checker.client.Anomaly;
 import turtlelab.checker.client.CheckClient;
 import turtlelab.checker.client.GrpcCheckClient;
 import turtlelab.common.base.UrlAuthority;
@@ -131,8 +130,8 @@ public record CheckTarget(
                                                 .formatted(urls.size(), it));
     }
 
-    /** Creates clients for this key prefix; an anomaly is injected into the first. */
-    public List<CheckClient> connect(String prefix, Optional<Anomaly> anomaly, String login) {
+    /** Creates clients for this key prefix. */
+    public List<CheckClient> connect(String prefix, String login) {
         var credentials = ClientCredentials.of(tls, Login.parse(login));
         var timeout =
                 lab.map(it -> it.driver().requestTimeout().dividedBy(2))
@@ -146,7 +145,6 @@ public record CheckTarget(
                                         ClientConfig.of(List.of(url.toString()), timeout)
                                                 .with(credentials),
                                         prefix)));
-        anomaly.ifPresent(it -> members.set(0, it.injectInto(members.getFirst())));
         return members;
     }
 }

@@ -21,9 +21,11 @@ public enum Anomaly {
     /** The lock is granted without a request to the cluster. */
     DOUBLE_LOCK;
 
-    /** Wraps the client in a proxy that injects this anomaly periodically. */
-    public CheckClient injectInto(CheckClient member) {
-        return new AnomalyInjector(this, member);
+    /**
+     * Wraps the client in a proxy that injects this anomaly periodically, and reports each time.
+     */
+    public CheckClient injectInto(CheckClient member, Runnable onInjection) {
+        return new AnomalyInjector(this, member, onInjection);
     }
 
     @Override

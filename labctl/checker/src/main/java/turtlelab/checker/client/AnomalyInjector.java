@@ -19,17 +19,23 @@ final class AnomalyInjector implements CheckClient {
 
     private final Anomaly anomaly;
     private final CheckClient delegate;
+    private final Runnable onInjection;
     private final AtomicLong opportunities = new AtomicLong();
     private final AtomicLong revision = new AtomicLong();
     private final Map<OpRequest, OpReply> earlier = new ConcurrentHashMap<>();
 
-    AnomalyInjector(Anomaly anomaly, CheckClient delegate) {
+    AnomalyInjector(Anomaly anomaly, CheckClient delegate, Runnable onInjection) {
+        this.onInjection = onInjection;
         this.anomaly = anomaly;
         this.delegate = delegate;
     }
 
     private boolean injects(Anomaly which) {
-        return anomaly == which && opportunities.getAndIncrement() % EVERY == 0;
+        boolean isDue = anomaly == which && opportunities.getAndIncrement() % EVERY == 0;
+        if (isDue) {
+            onInjection.run();
+        }
+        return isDue;
     }
 
     @Override

@@ -161,7 +161,7 @@ public sealed interface HistoryLine {
     /**
      * The last line.
      *
-     * @param mishap why the fault script was aborted; empty if it was not
+     * @param mishap why the run did not go as planned; empty if it did
      */
     record End(long at, String mishap) implements HistoryLine {}
 }

@@ -145,7 +145,7 @@ public final class HistoryRecorder implements AutoCloseable {
         sink.write(new HistoryLine.Injected(fault, sink.now(), description));
     }
 
-    /** Records that the fault script did not run as planned. */
+    /** Records that the run did not go as planned. */
     public void aborted(String why) {
         abortReason = why;
     }

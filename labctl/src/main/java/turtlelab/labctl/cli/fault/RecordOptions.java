@@ -8,14 +8,15 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.checker.client.Anomaly;
+import turtlelab.checker.client.CheckClient;
 import turtlelab.checker.history.HistoryWriter;
 import turtlelab.checker.workload.HistoryRecorder;
 import turtlelab.checker.workload.RecordingPlan;
@@ -112,13 +113,11 @@ final class RecordOptions {
                 .ifPresent(err::println);
         var plan = plan(target, origin(target, script, args), script, err::println);
         var time = lab.session().context().time();
+        var isAnomalyPending = new AtomicBoolean(anomaly != null);
         try (var history = new HistoryWriter(file);
                 var recorder =
                         new HistoryRecorder(
-                                target.connect(
-                                        prefix.endsWith("/") ? prefix : prefix + "/",
-                                        Optional.ofNullable(anomaly),
-                                        ClientVariables.login(lab.session().environment())),
+                                connect(target, lab, () -> isAnomalyPending.set(false)),
                                 history,
                                 time,
                                 new SplittableRandom())) {
@@ -129,11 +128,26 @@ final class RecordOptions {
                             target.lab(),
                             script,
                             new CheckRun.Options(
-                                    scripting.length(faults), plan.recovery(), scripting.force()));
+                                    scripting.length(faults),
+                                    plan.recovery(),
+                                    scripting.force(),
+                                    isAnomalyPending::get));
         } catch (HistoryRecorder.StartException e) {
             Files.delete(file);
             throw new LabException(LabException.Kind.REFUSED, String.valueOf(e.getMessage()), e);
         }
+    }
+
+    /** An anomaly is injected into the first member's client. */
+    private List<CheckClient> connect(CheckTarget target, LabOptions lab, Runnable onInjection) {
+        var login = ClientVariables.login(lab.session().environment());
+        var members =
+                new ArrayList<>(
+                        target.connect(prefix.endsWith("/") ? prefix : prefix + "/", login));
+        if (anomaly != null) {
+            members.set(0, anomaly.injectInto(members.getFirst(), onInjection));
+        }
+        return members;
     }
 
     private CheckTarget target(LabOptions lab) {

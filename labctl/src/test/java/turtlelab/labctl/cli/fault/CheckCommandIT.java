@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -41,7 +42,31 @@ class CheckCommandIT {
     }
 
     private LabctlRun labctl(String line) {
-        return LabctlRun.labctl(folder, new RecordingDriver(), Clock.SYSTEM, line.split(" ", -1));
+        return labctl(Clock.SYSTEM, line);
+    }
+
+    private LabctlRun labctl(Clock clock, String line) {
+        return LabctlRun.labctl(folder, new RecordingDriver(), clock, line.split(" ", -1));
+    }
+
+    /** The command's first pause takes two seconds in which no client runs, as on a busy host. */
+    private static final class StalledClock implements Clock {
+        private final Thread command = Thread.currentThread();
+        private volatile long skippedNanos;
+
+        @Override
+        public long nanos() {
+            return SYSTEM.nanos() + skippedNanos;
+        }
+
+        @Override
+        public void pause(Duration length) throws InterruptedException {
+            if (skippedNanos == 0 && Thread.currentThread().equals(command)) {
+                skippedNanos = Duration.ofSeconds(2).toNanos();
+            } else {
+                SYSTEM.pause(length);
+            }
+        }
     }
 
     private LabctlRun check(String more) {
@@ -67,6 +92,24 @@ class CheckCommandIT {
         assertThat(check.exitCode()).as(check.toString()).isEqualTo(7);
         assertThat(Json.read(check.out()).at("/promises/" + guarantee + "/standing").asText())
                 .isEqualTo("broken");
+    }
+
+    @Test
+    void aRunLastsUntilItsAnomalyWasInjected() {
+        var check =
+                labctl(
+                        new StalledClock(),
+                        "check --for 1s --inject-anomaly stale-read --endpoints " + etcd.url());
+
+        assertThat(check.exitCode()).as(check.toString()).isEqualTo(7);
+    }
+
+    @Test
+    void aRunWhoseAnomalyWasNeverInjectedIsNotKept() {
+        var check = check("--json --workload keys --inject-anomaly double-lock");
+
+        assertThat(Json.read(check.out()).path("verdict").asText()).isEqualTo("unproved");
+        assertThat(check.out()).contains("the anomaly was never injected");
     }
 
     @Test
