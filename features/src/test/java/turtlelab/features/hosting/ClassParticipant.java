@@ -21,6 +21,7 @@ final class ClassParticipant {
 
     private final HttpClient client;
     private final String origin;
+    private final StringBuilder transcript = new StringBuilder();
     private String token = "none";
     private long after;
 
@@ -77,6 +78,11 @@ final class ClassParticipant {
         return awaitEnd();
     }
 
+    /** All that has been read so far. */
+    String transcript() {
+        return transcript.toString();
+    }
+
     String awaitEnd() throws IOException, InterruptedException {
         return read((_, running) -> running == 0);
     }
@@ -92,6 +98,7 @@ final class ClassParticipant {
             after = update.path("last").asLong();
             update.path("lines").forEach(it -> text.append(it.path("text").asText()).append('\n'));
             if (isComplete.test(text.toString(), update.path("running").asInt())) {
+                transcript.append(text);
                 return text.toString();
             }
             assertThat(deadline.isOver()).as(text::toString).isFalse();

@@ -85,6 +85,7 @@ class FullClassIT {
 
     private static void advance(ClassParticipant it) throws Exception {
         assertThat(it.type("labctl lesson check") + it.type("labctl lesson next"))
+                .as(it::transcript)
                 .doesNotContain("Exit code");
     }
 
