@@ -57,13 +57,25 @@ class V3ScriptIT {
         var script = OracleScript.parse(text);
         try (var etcd = OracleServer.startEtcd(folder);
                 var scriptRunner = new OracleScriptRunner(etcd)) {
-            var played = script.play(scriptRunner, true);
+            var played = script.play(withOneDeadlineError(scriptRunner), true);
             if (records) {
                 Files.writeString(file(name), OracleScript.recorded(text, played));
                 return;
             }
             assertThat(script.mismatches(played, true)).isEmpty();
         }
+    }
+
+    /** etcd's server and gateway race to report a stream's deadline; the gateway usually wins. */
+    private static OracleScript.Responder withOneDeadlineError(OracleScriptRunner runner) {
+        var error =
+                "\"grpc_code\":%d,\"http_code\":%d,\"message\":\"context deadline"
+                        + " exceeded\",\"http_status\":\"%s\"";
+        return request ->
+                runner.response(request)
+                        .replace(
+                                error.formatted(2, 500, "Internal Server Error"),
+                                error.formatted(4, 504, "Gateway Timeout"));
     }
 
     /** The files in {@code 3.5} hold each response of etcd 3.5 that is neither ours nor 3.4's. */
