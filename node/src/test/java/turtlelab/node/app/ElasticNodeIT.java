@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.fixture.StartsCluster;
+import turtlelab.common.fixture.TestFork;
 import turtlelab.node.state.MemberTable.MemberInfo;
 
 /** Tests nodes that join in one step: member add, start, catch-up, promotion. */
@@ -50,7 +51,7 @@ class ElasticNodeIT {
     @Test
     void aNewNodeJoinsAsALearnerAndIsPromoted() throws Exception {
         bootstrap();
-        var seeds = "--seeds=http://127.8.61.1:2379";
+        var seeds = "--seeds=http://" + TestFork.address(61, 1) + ":2379";
         var begin = System.nanoTime();
         node(2).start("", seeds, "--join-strategy=add");
         eventually(() -> voters().size() == 2);
@@ -69,13 +70,19 @@ class ElasticNodeIT {
                         "cluster join failed: cluster is already full with 2 members: raise");
         assertThatThrownBy(() -> node(4).start("", seeds, "--join-strategy=prepare"))
                 .isInstanceOf(NodeStartException.class)
-                .hasMessageContaining("no member entry is prepared for http://127.8.61.4:2380");
+                .hasMessageContaining(
+                        "no member entry is prepared for http://"
+                                + TestFork.address(61, 4)
+                                + ":2380");
         assertThat(voters()).hasSize(2);
     }
 
     /** What the first node's metrics say of its connection. */
     private boolean seesTheOther() {
-        var cluster = new GatewayCluster(List.of("http://127.8.61.1:2379"), Duration.ofSeconds(2));
+        var cluster =
+                new GatewayCluster(
+                        List.of("http://" + TestFork.address(61, 1) + ":2379"),
+                        Duration.ofSeconds(2));
         var other = nodes.getLast().node().replica().self().value();
         return cluster.activePeers().getOrDefault(other, false);
     }
@@ -87,7 +94,7 @@ class ElasticNodeIT {
         for (var flag :
                 List.of(
                         "--discovery-srv=nowhere.invalid",
-                        "--discovery=http://127.8.61.9:1/v2/keys/disc/none")) {
+                        "--discovery=http://" + TestFork.address(61, 9) + ":1/v2/keys/disc/none")) {
             nodes.getFirst().close();
             nodes.getFirst().start("", flag);
             eventually(nodes.getFirst()::healthy);
@@ -101,12 +108,14 @@ class ElasticNodeIT {
                         () ->
                                 node(1).start(
                                                 "",
-                                                "--seeds=http://127.8.61.9:2379",
+                                                "--seeds=http://"
+                                                        + TestFork.address(61, 9)
+                                                        + ":2379",
                                                 "--join-strategy=replace"))
                 .isInstanceOf(NodeStartException.class)
                 .hasMessageStartingWith(
                         "cluster join failed: Cluster is down. A new node cannot join now.")
-                .hasMessageContaining("seeds http://127.8.61.9:2379");
+                .hasMessageContaining("seeds http://" + TestFork.address(61, 9) + ":2379");
     }
 
     @Test

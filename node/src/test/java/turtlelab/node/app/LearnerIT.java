@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.fixture.NeedsProgram;
 import turtlelab.common.fixture.StartsCluster;
+import turtlelab.common.fixture.TestFork;
 import turtlelab.node.base.Closer;
 import turtlelab.node.base.HttpUrl;
 import turtlelab.node.consensus.RaftRole;
@@ -102,7 +103,7 @@ final class LearnerIT {
     @Test
     void aJoiningMemberGivesNoMemberListBeforeItIsInIt() throws Exception {
         // It advertises a port on which it does not listen, so it never receives the log.
-        var unreachable = "http://127.8.78.4:2381";
+        var unreachable = "http://" + TestFork.address(78, 4) + ":2381";
         try (var voter = new TestNode(directory, 78, 3);
                 var joiner = new TestNode(directory, 78, 4).reachedAt(unreachable)) {
             voter.start(voter.entry());

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.StartsCluster;
+import turtlelab.common.fixture.TestFork;
 import turtlelab.node.base.Closer;
 import turtlelab.node.discovery.DataDir;
 import turtlelab.node.member.MemberService.Response;
@@ -156,7 +157,7 @@ final class NodeClusterIT {
         for (int i = 0; i < 100; i++) {
             var bytes = new byte[1 + random.nextInt(3000)];
             random.nextBytes(bytes);
-            try (var socket = new Socket("127.8.17.1", i % 2 == 0 ? 2379 : 2380)) {
+            try (var socket = new Socket(TestFork.address(17, 1), i % 2 == 0 ? 2379 : 2380)) {
                 socket.getOutputStream().write(bytes);
             } catch (IOException _) {
                 // Closed in the middle of the write, as expected.

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.ServerProcess;
 import turtlelab.common.fixture.StartsCluster;
+import turtlelab.common.fixture.TestFork;
 
 /** Tests turtled as the discovery service for turtled and for real etcd nodes. */
 @StartsCluster
@@ -72,7 +73,7 @@ class OwnDiscoveryServiceIT {
     @NeedsEtcd
     void threeRealEtcdsFindEachOther() throws Exception {
         for (int i = 11; i <= 13; i++) {
-            etcds.add(ServerProcess.startEtcd(folder, "e" + i, "127.8.63." + i, flag()));
+            etcds.add(ServerProcess.startEtcd(folder, "e" + i, TestFork.address(63, i), flag()));
         }
         for (int i = 11; i <= 13; i++) {
             etcds.get(i - 11).awaitHealthy(client(i));
@@ -91,7 +92,7 @@ class OwnDiscoveryServiceIT {
     }
 
     private static String client(int number) {
-        return "http://127.8.63." + number + ":2379";
+        return "http://" + TestFork.address(63, number) + ":2379";
     }
 
     private String get(String url) throws IOException, InterruptedException {

@@ -25,12 +25,13 @@ import turtlelab.common.client.RemoteKeySpace;
 import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.ServerProcess;
 import turtlelab.common.fixture.StartsCluster;
+import turtlelab.common.fixture.TestFork;
 
 /** Tests turtled with a real etcd as its discovery service. */
 @NeedsEtcd
 @StartsCluster
 class ServiceDiscoveryIT {
-    private static final String HOST = "127.8.60.100";
+    private static final String HOST = TestFork.address(60, 100);
     private static final String CLIENT = "http://" + HOST + ":2379";
     private static final String PEER = "http://" + HOST + ":2380";
 
@@ -148,7 +149,7 @@ class ServiceDiscoveryIT {
     @Test
     void aDuplicateNameIsReported() throws Exception {
         var token = token("twice", "2");
-        put("/disc/twice/abc", "n1=http://127.8.60.9:2380");
+        put("/disc/twice/abc", "n1=http://" + TestFork.address(60, 9) + ":2380");
         assertThatThrownBy(() -> node(1).start("", token))
                 .isInstanceOf(NodeStartException.class)
                 .hasMessageStartingWith("member with duplicated name has registered")

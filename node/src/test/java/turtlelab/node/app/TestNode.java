@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.fixture.TestFork;
 import turtlelab.node.app.flags.ConfigException;
 import turtlelab.node.app.flags.FlagParser;
 import turtlelab.node.app.flags.FlagSettings;
@@ -35,7 +36,7 @@ public final class TestNode implements AutoCloseable {
      */
     public TestNode(Path directory, int network, int number) {
         this.name = "n" + number;
-        this.host = "127.8." + network + "." + number;
+        this.host = TestFork.address(network, number);
         this.directory = directory.resolve(name);
         this.advertised = peerUrl();
     }

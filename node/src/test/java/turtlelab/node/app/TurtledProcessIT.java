@@ -15,6 +15,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.fixture.ServerProcess;
+import turtlelab.common.fixture.TestFork;
 import turtlelab.node.app.systemd.NotifySocket;
 
 /** Tests that need a real process: exit codes, signals, crashes. */
@@ -54,7 +55,7 @@ final class TurtledProcessIT {
     @EnabledOnOs(OS.LINUX)
     void theServiceManagerIsNotifiedOnceItListensEvenWithoutQuorum() throws Throwable {
         var node = new TestNode(directory, 29, 1);
-        var all = node.entry() + ",other=http://127.8.29.9:2380";
+        var all = node.entry() + ",other=http://" + TestFork.address(29, 9) + ":2380";
         try (var socket = NotifySocket.in(directory);
                 var process =
                         ServerProcess.startTurtled(
@@ -117,11 +118,14 @@ final class TurtledProcessIT {
     void aPortInUseIsNamed() throws Exception {
         var node = new TestNode(directory, 31, 1);
         try (var holder = new ServerSocket()) {
-            holder.bind(new InetSocketAddress("127.8.31.1", 2379));
+            holder.bind(new InetSocketAddress(TestFork.address(31, 1), 2379));
             try (var refused = start(node.flags(node.entry()))) {
                 assertThat(refused.exitWithin(20)).isEqualTo(1);
                 assertThat(refused.output())
-                        .contains("listen tcp 127.8.31.1:2379: bind: address already in use");
+                        .contains(
+                                "listen tcp "
+                                        + TestFork.address(31, 1)
+                                        + ":2379: bind: address already in use");
             }
         }
     }

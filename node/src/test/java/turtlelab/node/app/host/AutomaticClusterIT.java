@@ -23,6 +23,7 @@ import turtlelab.common.client.RemoteMember;
 import turtlelab.common.fixture.NeedsProgram;
 import turtlelab.common.fixture.RealComponents;
 import turtlelab.common.fixture.StartsCluster;
+import turtlelab.common.fixture.TestFork;
 import turtlelab.common.fixture.ThoroughMode;
 import turtlelab.common.membership.auto.AutoClusterKeys;
 
@@ -171,7 +172,9 @@ class AutomaticClusterIT {
             assertThat(client.result()).isNotDone();
 
             assertThat(intruder.exitWithin(20)).isEqualTo(1);
-            assertThat(intruder.output()).contains("127.8.143.1:23").contains("in use");
+            assertThat(intruder.output())
+                    .contains(TestFork.address(143, 1) + ":23")
+                    .contains("in use");
             assertThat(fixture.probe().voters()).containsExactly("h1");
         }
     }
@@ -184,8 +187,10 @@ class AutomaticClusterIT {
                         "/v3/cluster/member/list",
                         "{\"members\":[{\"ID\":\"7\",\"name\":\"far\",\"peerURLs\":"
                                 + "[\"http://192.0.2.7:2380\"],\"clientURLs\":"
-                                + "[\"http://127.8.144.9:2379\"]}]}");
-        var far = HttpServer.create(new InetSocketAddress("127.8.144.9", 2379), 0);
+                                + "[\"http://"
+                                + TestFork.address(144, 9)
+                                + ":2379\"]}]}");
+        var far = HttpServer.create(new InetSocketAddress(TestFork.address(144, 9), 2379), 0);
         far.createContext(
                 "/",
                 exchange -> {
@@ -199,9 +204,12 @@ class AutomaticClusterIT {
                 });
         far.start();
         try (var fixture = new TestHostCluster(folder, 144)) {
-            var host = fixture.host(1, "--seeds=127.8.144.9:2379");
+            var host = fixture.host(1, "--seeds=" + TestFork.address(144, 9) + ":2379");
             assertThat(host.result().get(TestTimeouts.seconds(20), TimeUnit.SECONDS).orElseThrow())
-                    .hasMessageContaining("cannot advertise loopback URL http://127.8.144.1:2380")
+                    .hasMessageContaining(
+                            "cannot advertise loopback URL http://"
+                                    + TestFork.address(144, 1)
+                                    + ":2380")
                     .hasMessageContaining("set --server-urls to a routable address");
         } finally {
             far.stop(0);

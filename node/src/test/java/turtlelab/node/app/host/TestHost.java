@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.fixture.TestFork;
 import turtlelab.node.app.NodeConfig;
 import turtlelab.node.app.auto.AutoClusterHost;
 import turtlelab.node.app.auto.ServerLauncher;
@@ -30,7 +31,7 @@ final class TestHost implements AutoCloseable {
     }
 
     static String address(int network, int number) {
-        return "127.8." + network + "." + number;
+        return TestFork.address(network, number);
     }
 
     /** The arguments for host {@code hN}. */

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.StartsCluster;
+import turtlelab.common.fixture.TestFork;
 import turtlelab.node.app.TestNode;
 import turtlelab.node.base.Closer;
 import turtlelab.node.differential.EtcdDescriptors;
@@ -115,7 +116,7 @@ class IsolatedReadsIT {
                 links.add(
                         running.add(
                                 ThrottlingProxy.at(
-                                        "127.8.%d.1%d".formatted(NETWORK, i), node.host())));
+                                        TestFork.address(NETWORK, 10 + i), node.host())));
                 nodes.add(node.reachedAt(links.getLast().url()));
             }
             start(nodes);

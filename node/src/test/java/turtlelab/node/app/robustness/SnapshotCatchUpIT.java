@@ -22,6 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.fixture.StartsCluster;
+import turtlelab.common.fixture.TestFork;
 import turtlelab.node.app.TestNode;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.Closer;
@@ -49,7 +50,8 @@ final class SnapshotCatchUpIT {
 
     @Test
     void watchesOnAFollowerThatInstallsASnapshotSeeEveryEventOnce() throws Exception {
-        var proxy = running.add(ThrottlingProxy.at("127.8.79.13", "127.8.79.3"));
+        var proxy =
+                running.add(ThrottlingProxy.at(TestFork.address(79, 13), TestFork.address(79, 3)));
         var nodes = start(proxy);
         var follower = nodes.getLast();
         var heard = watch(follower);
@@ -79,7 +81,8 @@ final class SnapshotCatchUpIT {
 
     @Test
     void aSnapshotOverASlowLinkIsSentOnceAndHeartbeatsKeepArriving() throws Exception {
-        var proxy = running.add(ThrottlingProxy.at("127.8.79.13", "127.8.79.3"));
+        var proxy =
+                running.add(ThrottlingProxy.at(TestFork.address(79, 13), TestFork.address(79, 3)));
         var nodes = start(proxy);
         var follower = nodes.getLast().node().replica();
         proxy.block();
