@@ -29,6 +29,11 @@ public final class CtrlCHandler implements AutoCloseable {
 
     /** On Ctrl-C, interrupts the calling thread and exits once it has closed this handler. */
     public static CtrlCHandler interruptsThisThread(Runnable notice) {
+        return interruptsThisThread(TIMEOUT, notice);
+    }
+
+    /** The same, for a cleanup that may need more than a minute. */
+    public static CtrlCHandler interruptsThisThread(Duration timeout, Runnable notice) {
         var worker = Thread.currentThread();
         var cleanedUp = new CountDownLatch(1);
         return new CtrlCHandler(
@@ -37,13 +42,13 @@ public final class CtrlCHandler implements AutoCloseable {
                     SigintDisposition.restoreDefault();
                     notice.run();
                     worker.interrupt();
-                    await(cleanedUp);
+                    await(cleanedUp, timeout);
                 });
     }
 
-    private static void await(CountDownLatch cleanedUp) {
+    private static void await(CountDownLatch cleanedUp, Duration timeout) {
         try {
-            cleanedUp.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            cleanedUp.await(timeout.toSeconds(), TimeUnit.SECONDS);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

@@ -30,6 +30,9 @@ import turtlelab.labctl.provider.CliSession;
 
 /** The options of a machine that hosts seats, and the start of its server. */
 final class HostingOptions {
+    /** For taking the labs of all seats down, on few CPUs. */
+    static final Duration CLOSE_TIMEOUT = Duration.ofMinutes(10);
+
     private static final int DEFAULT_SEATS = 20;
     private static final int MAX_PORT = 65_535;
 

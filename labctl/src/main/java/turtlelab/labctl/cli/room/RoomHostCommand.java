@@ -56,7 +56,10 @@ final class RoomHostCommand extends BaseRoomCommand {
             throw OptionValues.invalid("--code: copy it from the room's screen");
         }
         var pack = Optional.ofNullable(agenda).map(this::loadAgenda).flatMap(AgendaPlan::pack);
-        try (var _ = CtrlCHandler.interruptsThisThread(() -> printErr("Taking the labs down."));
+        try (var _ =
+                        CtrlCHandler.interruptsThisThread(
+                                HostingOptions.CLOSE_TIMEOUT,
+                                () -> printErr("Taking the labs down."));
                 var _ =
                         hosting.open(
                                 options,

@@ -78,6 +78,7 @@ final class RoomServeCommand extends BaseRoomCommand {
         var roster = createRoster(plan);
         try (var _ =
                         CtrlCHandler.interruptsThisThread(
+                                HostingOptions.CLOSE_TIMEOUT,
                                 () ->
                                         printErr(
                                                 hostsLabs
