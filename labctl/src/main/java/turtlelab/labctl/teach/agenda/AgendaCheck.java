@@ -46,7 +46,11 @@ public record AgendaCheck(AgendaPlan plan, ProgramLocator programs) {
         }
         long needed = SERVER + seats * most;
         var what =
-                "memory: %d seats need %s for %s".formatted(seats, SizeFormat.of(needed), largest);
+                "memory: %s %s for %s"
+                        .formatted(
+                                seats == 1 ? "1 seat needs" : seats + " seats need",
+                                SizeFormat.of(needed),
+                                largest);
         if (available.isEmpty()) {
             findings.add(Diagnostic.note(what + "; what is available is unknown", ""));
         } else {
