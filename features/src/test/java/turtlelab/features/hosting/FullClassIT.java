@@ -30,48 +30,60 @@ import turtlelab.common.fixture.StartsCluster;
 @Tag(LongTags.LOAD)
 class FullClassIT {
     private static final int SEATS = Integer.getInteger("class.seats", 20);
+    private static final String DEFAULT_TIMEOUTS =
+            "env -u ETCDCTL_DIAL_TIMEOUT -u ETCDCTL_COMMAND_TIMEOUT ";
 
     @TempDir Path folder;
 
     @Test
+    @SuppressWarnings("try") // closes early, to measure that
     @Timeout(value = 40, unit = TimeUnit.MINUTES)
     void everyParticipantFinishesTheFirstLesson() throws Exception {
         var client = HttpClient.newHttpClient();
         try (var host =
                         new ClassHost(
                                 folder,
-                                "labctl room serve --no-open --host-labs --listen 127.2.84.1");
+                                DEFAULT_TIMEOUTS
+                                        + "labctl room serve --no-open --host-labs --listen"
+                                        + " 127.2.84.1");
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var all = new ArrayList<ClassParticipant>();
-            var lessons = new ArrayList<Callable<String>>();
+            var lessons = new ArrayList<Callable<ClassParticipant>>();
             for (int seat = 1; seat <= SEATS; seat++) {
                 var participant = new ClassParticipant(client, host.link());
                 assertThat(participant.join(host.link(), "P" + seat)).contains("token");
                 participant.watch();
                 all.add(participant);
                 var network = "127.1." + seat;
-                lessons.add(() -> play(participant, network));
+                lessons.add(
+                        () -> {
+                            play(participant, network);
+                            return participant;
+                        });
             }
             long began = Clock.SYSTEM.nanos();
             for (var lesson : threads.invokeAll(lessons)) {
-                assertThat(lesson.get()).contains("The lesson is done");
+                lesson.get();
             }
             System.out.printf("%d seats at once: %s%n", SEATS, Clock.SYSTEM.since(began));
             measure(host, all);
+            began = Clock.SYSTEM.nanos();
+            host.close();
+            System.out.printf("closing the room: %s%n", Clock.SYSTEM.since(began));
         } finally {
             client.shutdownNow();
         }
     }
 
-    private static String play(ClassParticipant it, String network) throws Exception {
+    private static void play(ClassParticipant it, String network) throws Exception {
         it.type("labctl lesson start first-cluster");
         it.type("labctl start turtle1");
-        it.type("labctl ctl --command-timeout 5s put greeting hello");
+        assertThat(it.type("labctl ctl put greeting hello")).contains("deadline exceeded");
         advance(it);
         it.type("labctl start");
         var leader =
                 Pattern.compile("(?m)^(turtle\\d) .* leader ").matcher(it.type("labctl status"));
-        assertThat(leader.find()).isTrue();
+        assertThat(leader.find()).as(it::transcript).isTrue();
         it.type("labctl lesson answer " + leader.group(1));
         advance(it);
         it.type("etcdctl --endpoints %s.2:2379 put greeting hello".formatted(network));
@@ -80,7 +92,9 @@ class FullClassIT {
         it.type("labctl stop");
         it.type("labctl start");
         it.type("etcdctl get greeting");
-        return it.type("labctl lesson check");
+        assertThat(it.type("labctl lesson check"))
+                .as(it::transcript)
+                .contains("The lesson is done");
     }
 
     private static void advance(ClassParticipant it) throws Exception {
