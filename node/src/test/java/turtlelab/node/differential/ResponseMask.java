@@ -43,8 +43,8 @@ final class ResponseMask {
                     Rule.of("remaining\\(\\d+s\\)", "remaining(<left>)"),
                     Rule.of("took = \\S+", "took = <time>"),
                     // Listen addresses.
-                    Rule.of("http://127\\.(?:8\\.253|9\\.1)\\.\\d+:\\d+", "<url>"),
-                    Rule.of("127\\.(?:8\\.253|9\\.1)\\.\\d+:\\d+", "<address>"));
+                    Rule.of("http://127\\.(?:\\d+\\.253|9\\.1)\\.\\d+:\\d+", "<url>"),
+                    Rule.of("127\\.(?:\\d+\\.253|9\\.1)\\.\\d+:\\d+", "<address>"));
 
     /** Members are sorted by ID, and new IDs are random. */
     private static final Pattern MEMBERS = Pattern.compile("(?:members \\{ [^}]*} )+");
