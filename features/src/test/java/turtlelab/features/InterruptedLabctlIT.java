@@ -118,6 +118,15 @@ class InterruptedLabctlIT {
         return ProcessHandle.allProcesses().filter(this::isOurs).toList();
     }
 
+    /** A process that is still being spawned has its variables, but not yet its trap. */
+    private void awaitThreeDaemons() throws InterruptedException {
+        await(() -> daemons().stream().filter(InterruptedLabctlIT::isSleeping).count() == 3);
+    }
+
+    private static boolean isSleeping(ProcessHandle process) {
+        return process.info().arguments().filter(it -> List.of(it).contains("300")).isPresent();
+    }
+
     private boolean isOurs(ProcessHandle process) {
         try {
             var environment = Path.of("/proc", "" + process.pid(), "environ");
@@ -172,7 +181,7 @@ class InterruptedLabctlIT {
     @Test
     void downCleansUpAfterAKilledUpAndAKilledDown() throws Exception {
         var up = labctl("up");
-        await(() -> daemons().size() == 3);
+        awaitThreeDaemons();
         up.destroyForcibly();
         awaitExit(up);
 
@@ -188,7 +197,7 @@ class InterruptedLabctlIT {
     @Test
     void ctrlCPrintsHowToResume() throws Exception {
         var up = labctl("up");
-        await(() -> daemons().size() == 3);
+        awaitThreeDaemons();
         assertThat(interruptedOutput(up)).startsWith("labctl: interrupted. Progress is recorded");
 
         var start = labctl("start");
@@ -216,7 +225,7 @@ class InterruptedLabctlIT {
         try (var server = DnsServer.open(address, zone, DnsFaults.NONE, Clock.SYSTEM)) {
             var at = "127.2.37.1:" + server.address().getPort();
             var create = labctl("dns-cluster", "create", "--server", at);
-            await(() -> daemons().size() == 3);
+            awaitThreeDaemons();
             assertThat(interruptedOutput(create))
                     .contains("labctl down` removes what was created so far");
             assertThat(zone.records(Duration.ZERO)).hasSize(empty + 9);
@@ -230,7 +239,7 @@ class InterruptedLabctlIT {
     void anInterruptedBenchRemovesItsLabsFirst() throws Exception {
         daemonIs(EXITS_ON_SIGTERM);
         var bench = labctl("bench", "--engines", "etcd");
-        await(() -> daemons().size() == 3);
+        awaitThreeDaemons();
         assertThat(interruptedOutput(bench)).startsWith("labctl: interrupted: removing its labs");
         assertThat(daemons()).isEmpty();
         assertThat(labsOfTheBench()).isEmpty();
