@@ -30,8 +30,6 @@ import turtlelab.common.fixture.StartsCluster;
 @Tag(LongTags.LOAD)
 class FullClassIT {
     private static final int SEATS = Integer.getInteger("class.seats", 20);
-    private static final String DEFAULT_TIMEOUTS =
-            "env -u ETCDCTL_DIAL_TIMEOUT -u ETCDCTL_COMMAND_TIMEOUT ";
 
     @TempDir Path folder;
 
@@ -43,8 +41,7 @@ class FullClassIT {
         try (var host =
                         new ClassHost(
                                 folder,
-                                DEFAULT_TIMEOUTS
-                                        + "labctl room serve --no-open --host-labs --listen"
+                                "labctl room serve --no-open --host-labs --listen"
                                         + " 127.2.84.1");
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var all = new ArrayList<ClassParticipant>();
