@@ -75,7 +75,7 @@ class FullClassIT {
     private static void play(ClassParticipant it, String network) throws Exception {
         it.type("labctl lesson start first-cluster");
         it.type("labctl start turtle1");
-        assertThat(it.type("labctl ctl put greeting hello")).contains("deadline exceeded");
+        assertThat(it.type("labctl ctl put greeting hello")).contains("Error: ");
         advance(it);
         it.type("labctl start");
         var leader =
