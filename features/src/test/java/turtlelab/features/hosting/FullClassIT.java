@@ -91,7 +91,7 @@ class FullClassIT {
         it.type("etcdctl get greeting");
         assertThat(it.type("labctl lesson check"))
                 .as(it::transcript)
-                .contains("The lesson is done");
+                .contains("You have finished this lesson");
     }
 
     private static void advance(ClassParticipant it) throws Exception {
