@@ -2,6 +2,7 @@ package turtlelab.features.hosting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.RandomAccessFile;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
@@ -65,6 +66,31 @@ class HostedClassIT {
             assertThat(host.terminal().succeed("room show --csv")).contains("1,'=Ada<b>,");
             assertThat(host.terminal().succeed("room next"))
                     .contains(">  1   9:00  lesson first-cluster");
+        }
+    }
+
+    @Test
+    @Tag(LongTags.EXTENDED)
+    void commandsOfOneSeatInjectFaultsAtOnceAndAFullSeatLeavesTheOthersAlone() throws Exception {
+        try (var host = new ClassHost(folder, SERVE)) {
+            var ada = join(client, host.link(), "Ada");
+            var bo = join(client, host.link(), "Bo");
+            ada.type("labctl up");
+            for (int node = 1; node <= 3; node++) {
+                ada.begin("labctl fault add delay turtle%d 10ms".formatted(node));
+            }
+            assertThat(ada.awaitEnd()).doesNotContain("Exit code", "Exception");
+            assertThat(ada.type("labctl fault list")).contains("turtle1", "turtle2", "turtle3");
+
+            var sparse = folder.resolve(".lab-room/seats/1/large").toFile();
+            try (var file = new RandomAccessFile(sparse, "rw")) {
+                file.setLength(3L << 30);
+                assertThat(ada.type("etcdctl put a b")).contains("your seat uses more than 2 GB");
+                assertThat(bo.type("labctl lesson list")).contains("first-cluster");
+                file.setLength(5L << 30);
+                ada.read((text, _) -> text.contains("too much disk space"));
+                host.terminal().await(() -> host.listProcesses().size() == 1);
+            }
         }
     }
 

@@ -7,13 +7,13 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.UUID;
+import turtlelab.common.base.LockFile;
 import turtlelab.drivers.exec.LabException;
 
 /**
@@ -89,11 +89,10 @@ public final class ResourceFile {
     }
 
     /** Runs the action under a lock that excludes other threads and other labctl processes. */
-    public synchronized void locked(Runnable work) {
+    public void locked(Runnable work) {
         try {
             Files.createDirectories(file.getParent());
-            try (var lock = FileChannel.open(sibling(".lock"), CREATE, WRITE);
-                    var _ = lock.lock()) {
+            try (var _ = LockFile.acquire(sibling(".lock"))) {
                 work.run();
             }
         } catch (IOException e) {

@@ -1,11 +1,7 @@
 package turtlelab.drivers.local;
 
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.WRITE;
-
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +12,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
+import turtlelab.common.base.LockFile;
 import turtlelab.drivers.api.HostTools;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.exec.CommandFailedException;
@@ -51,13 +48,12 @@ public final class DetachedProcess {
     }
 
     /**
-     * Starts the daemon. A file lock makes concurrent labctl processes launch only one.
+     * Starts the daemon. Concurrent callers launch only one.
      *
      * @param prefix a command that execs the daemon, such as {@code nsenter}; may be empty
      */
     public void launch(List<String> prefix, ShellCommand daemon) {
-        try (var file = FileChannel.open(home.resolve("launching"), CREATE, WRITE);
-                var _ = file.lock()) {
+        try (var _ = LockFile.acquire(home.resolve("launching"))) {
             if (process().isEmpty()) {
                 start(prefix, daemon);
             }

@@ -2,20 +2,16 @@ package turtlelab.labctl.teach.lesson;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.check.CheckKeyword;
 import turtlelab.classroom.lesson.check.LessonObservation;
 import turtlelab.classroom.lesson.check.ObservedLab;
 import turtlelab.common.base.Clock;
-import turtlelab.common.base.Deadline;
+import turtlelab.common.base.LockFile;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.lab.LiveLab;
 
@@ -26,9 +22,6 @@ import turtlelab.labctl.lab.LiveLab;
  */
 record ObservationRecorder(ProgressStore store, Supplier<Optional<LiveLab>> lab, Lesson lesson) {
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(10);
-
-    /** A file's lock keeps out other processes only. */
-    private static final ReentrantLock IN_PROCESS = new ReentrantLock(true);
 
     private interface LogConsumer {
         ObservedLab accept(NodeLogReader.NewLines lines) throws InterruptedException;
@@ -83,25 +76,16 @@ record ObservationRecorder(ProgressStore store, Supplier<Optional<LiveLab>> lab,
         var live =
                 lab.get()
                         .filter(_ -> lesson.gradesRequests() || lesson.checks(CheckKeyword.LOGGED));
-        if (live.isEmpty() || !IN_PROCESS.tryLock(LOCK_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+        if (live.isEmpty()) {
             return consumer.accept(NodeLogReader.NewLines.NONE);
         }
         var cursors = store.logCursors();
-        try (var file =
-                FileChannel.open(
-                        cursors.resolveSibling("observing"),
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.WRITE)) {
-            // The holder may be suspended. Without the lock, a request is at worst recorded twice.
-            var deadline = Deadline.in(LOCK_TIMEOUT, Clock.SYSTEM);
-            while (file.tryLock() == null && !deadline.isOver()) {
-                Clock.SYSTEM.pause(Duration.ofMillis(20));
-            }
+        var file = cursors.resolveSibling("observing");
+        // The holder may be suspended. Without the lock, a request is at worst recorded twice.
+        try (var _ = LockFile.tryAcquire(file, LOCK_TIMEOUT, Clock.SYSTEM).orElse(null)) {
             return consumer.accept(new NodeLogReader(cursors).read(live.get()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } finally {
-            IN_PROCESS.unlock();
         }
     }
 }

@@ -1,13 +1,9 @@
 package turtlelab.labctl.teach.lesson;
 
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.WRITE;
-
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -18,6 +14,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.lesson.format.RawLesson;
+import turtlelab.common.base.LockFile;
 import turtlelab.common.text.AtomicFile;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.labctl.lab.Engine;
@@ -150,16 +147,13 @@ public final class ProgressStore {
 
     /** Updates the progress, unless it has moved to another step meanwhile. */
     LessonProgress change(LessonProgress seen, UnaryOperator<LessonProgress> change) {
-        synchronized (ProgressStore.class) { // a file's lock keeps out other processes only
-            try (var file = FileChannel.open(path.resolve("lock"), CREATE, WRITE);
-                    var _ = file.lock()) {
-                var now = progress().filter(it -> it.isAtTheStepOf(seen));
-                var next = now.map(change);
-                next.filter(it -> !next.equals(now)).ifPresent(this::store);
-                return next.orElse(seen);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+        try (var _ = LockFile.acquire(path.resolve("lock"))) {
+            var now = progress().filter(it -> it.isAtTheStepOf(seen));
+            var next = now.map(change);
+            next.filter(it -> !next.equals(now)).ifPresent(this::store);
+            return next.orElse(seen);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
