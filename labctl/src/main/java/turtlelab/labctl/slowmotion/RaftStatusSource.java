@@ -23,6 +23,9 @@ final class RaftStatusSource implements LabEventSource {
     private static final Duration SSH_SCAN_INTERVAL = Duration.ofSeconds(2);
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
+    /** After a second without a report, the view says that the node does not respond. */
+    private static final Duration MAX_PAUSE = Duration.ofMillis(400);
+
     private final Supplier<LiveLab> lab;
 
     private final Consumer<String> onFailedCall;
@@ -63,16 +66,16 @@ final class RaftStatusSource implements LabEventSource {
     private void followNode(LiveLab lab, NodeSpec node, RaftEventEmitter emitter) {
         try (var inspector = InspectorConnection.open(lab, node)) {
             for (var before = Optional.<RaftStatusReport>empty(); ; ) {
-                inspector.send(emitter.nextRequest(lab.time().nanos()));
+                long began = lab.time().nanos();
+                inspector.send(emitter.nextRequest(began));
                 var status = await(inspector);
+                var latency = lab.time().since(began);
                 emitter.emit(
                         status, lab.time().nanos(), lab.faultDaemon().pace() != ClockSpeed.FULL);
                 compare(node, before, status);
                 before = Optional.of(status);
-
-                lab.time().pause(emitter.pause());
+                lab.time().pause(new PollBackoff(emitter.pause(), MAX_PAUSE).after(latency));
             }
-
         } catch (IOException | InterruptedException _) {
             return;
         }

@@ -23,8 +23,9 @@ import turtlelab.labctl.lab.LiveLab;
  */
 record RelaySource(Supplier<LiveLab> lab) implements LabEventSource {
 
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
     private static final Duration SLOW_INTERVAL = Duration.ofMillis(500);
+    private static final PollBackoff BACKOFF =
+            new PollBackoff(Duration.ofMillis(50), SLOW_INTERVAL);
 
     @Override
     public void follow(Consumer<LabEvent> listener) throws InterruptedException {
@@ -32,9 +33,12 @@ record RelaySource(Supplier<LiveLab> lab) implements LabEventSource {
             var held = new HashMap<Long, MessageEvent>();
             try (var control = new RelayControlClient(lab.get().faultDaemon())) {
                 while (true) {
+                    var time = lab.get().time();
+                    long began = time.nanos();
                     var traffic = control.pollTraffic();
+                    var pause = BACKOFF.after(time.since(began));
                     emit(traffic, held, listener);
-                    lab.get().time().pause(traffic.races() ? SLOW_INTERVAL : POLL_INTERVAL);
+                    time.pause(traffic.races() ? SLOW_INTERVAL : pause);
                 }
             } catch (IOException _) { // the fault daemon is gone, and its held messages with it
                 if (!Thread.currentThread().isInterrupted()) {

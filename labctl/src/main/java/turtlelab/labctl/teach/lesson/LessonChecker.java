@@ -19,6 +19,7 @@ import turtlelab.classroom.lesson.check.RecordedCommand;
 import turtlelab.classroom.lesson.check.SafetyChecker;
 import turtlelab.classroom.lesson.check.StepCondition;
 import turtlelab.classroom.lesson.check.StepHistory;
+import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
@@ -42,6 +43,7 @@ public final class LessonChecker {
     private final ProgressStore store;
     private final Supplier<Optional<LiveLab>> lab;
     private final ProgramLocator locator;
+    private Optional<Map.Entry<RawLesson, Lesson>> parsed = Optional.empty();
 
     public LessonChecker(
             LabFolder folder, Supplier<Optional<LiveLab>> lab, ProgramLocator programLocator) {
@@ -70,12 +72,21 @@ public final class LessonChecker {
         if (progress.isEmpty()) {
             return Optional.empty();
         }
-        var session = evaluate(store.draft().parse(), progress.get());
+        var session = evaluate(readLesson(), progress.get());
         store.setFailingCheck(session.unmet().stream().findFirst().orElse(""));
         return Optional.of(
                 session.unmet().isEmpty()
                         ? update(session, it -> it.metAt(FaultStore.now()))
                         : session);
+    }
+
+    /** A view checks every second, and the files seldom change. */
+    private synchronized Lesson readLesson() {
+        var files = store.draft();
+        if (parsed.filter(it -> it.getKey().equals(files)).isEmpty()) {
+            parsed = Optional.of(Map.entry(files, files.parse()));
+        }
+        return parsed.orElseThrow().getValue();
     }
 
     /** Stores a change to the learner's progress. */

@@ -24,6 +24,7 @@ import turtlelab.labctl.slowmotion.RuleSwitch;
 final class LabWatcher implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(150);
     private static final Duration MEMBERS_INTERVAL = Duration.ofMillis(400);
+    private static final Duration IDLE_MEMBERS_INTERVAL = Duration.ofSeconds(3);
     private static final Duration SPLIT_INTERVAL = Duration.ofSeconds(1);
 
     private final EventJournal journal;
@@ -37,6 +38,7 @@ final class LabWatcher implements AutoCloseable {
     private volatile LiveLab lab;
     private boolean isRead;
     private Optional<Long> membersPolledAt = Optional.empty();
+    private List<Long> appliedAtPoll = List.of();
 
     LabWatcher(LiveLab lab, EventJournal journal) {
 
@@ -151,17 +153,27 @@ final class LabWatcher implements AutoCloseable {
         return SPLIT_INTERVAL;
     }
 
+    /** Each poll costs a connection, and members change only with an applied entry. */
     private Duration pollMembersIfDue() {
-        var isRecent =
-                membersPolledAt.filter(it -> lab.time().since(it).compareTo(MEMBERS_INTERVAL) < 0);
-        if (isRecent.isEmpty()) {
-            pollMembers();
+        var view = journal.view();
+        var applied =
+                view.nodes().stream()
+                        .flatMap(name -> view.log(name).stream())
+                        .map(LabEvent.Log::applied)
+                        .toList();
+        var interval = applied.equals(appliedAtPoll) ? IDLE_MEMBERS_INTERVAL : MEMBERS_INTERVAL;
+        if (membersPolledAt.filter(it -> lab.time().since(it).compareTo(interval) < 0).isEmpty()) {
+            appliedAtPoll = pollMembers() ? applied : List.of();
         }
         return POLL_INTERVAL;
     }
 
-    /** Queries the leader or, without one, the node with the highest applied index. */
-    private void pollMembers() {
+    /**
+     * Queries the leader or, without one, the node with the highest applied index.
+     *
+     * @return whether it responded
+     */
+    private boolean pollMembers() {
         var view = journal.view();
         var furthest =
                 view.nodes().stream()
@@ -170,9 +182,10 @@ final class LabWatcher implements AutoCloseable {
                         .max(Comparator.comparingLong(LabEvent.Log::applied))
                         .map(LabEvent.Log::name);
         var source = view.leader().or(() -> furthest);
-        source.flatMap(name -> LabMembership.fetch(lab, lab.lab().node(name)))
-                .ifPresent(this::publishMembers);
+        var known = source.flatMap(name -> LabMembership.fetch(lab, lab.lab().node(name)));
+        known.ifPresent(this::publishMembers);
         membersPolledAt = source.map(_ -> lab.time().nanos());
+        return known.isPresent();
     }
 
     /** A changed list may come from a node that has just restarted as another cluster. */

@@ -14,6 +14,7 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.status.ClusterProbe;
+import turtlelab.labctl.slowmotion.PollBackoff;
 import turtlelab.labctl.teach.RpcCounters;
 
 /**
@@ -26,8 +27,8 @@ final class NodeWatcher implements AutoCloseable {
     private static final Duration SLOW_POLL = Duration.ofMillis(900);
     private static final Duration METRICS_POLL = Duration.ofSeconds(3);
 
-    /** Finding a remote process is expensive, so the pause is this multiple of the time it took. */
-    private static final int BACKOFF_FACTOR = 10;
+    /** Finding a remote process is expensive. */
+    private static final PollBackoff PROCESS_POLL = new PollBackoff(FAST_POLL, METRICS_POLL);
 
     private final Supplier<LiveLab> lab;
     private final NodeSpec node;
@@ -154,8 +155,7 @@ final class NodeWatcher implements AutoCloseable {
         } catch (LabException _) {
             health.onMachineLost();
         }
-        var pause = time.since(begin).multipliedBy(BACKOFF_FACTOR).toMillis();
-        return Duration.ofMillis(Math.clamp(pause, FAST_POLL.toMillis(), METRICS_POLL.toMillis()));
+        return PROCESS_POLL.after(time.since(begin));
     }
 
     @Override
