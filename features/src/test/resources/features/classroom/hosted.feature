@@ -25,6 +25,9 @@ Feature: A class from one link
     And the participant types "etcdctl lock job reboot"
     Then the participant reads "Refused: the argument 'reboot'"
     When the participant types "labctl lesson start election"
+    And the participant types "labctl lesson predict 1"
+    Then the trainer projects the tally "1 × yes", and then reveals "0 × no (correct)"
+    When Bo opens the link again
     And the participant types the commands of step 1
     And the participant goes on
     And the participant types the commands of step 2

@@ -146,6 +146,17 @@ public final class HostedClassSteps {
         Screenshots.save("hosted-" + browsers.size(), page);
     }
 
+    @Then("the trainer projects the tally {string}, and then reveals {string}")
+    public void projects(String tally, String revealed) throws IOException {
+        openBrowser("Ada", host.trainersPage());
+        page.click("button[aria-label^=Project]", 0);
+        page.awaitText(".projected-tally", tally);
+        assertThat(page.text(".projected-tally")).doesNotContain("(correct)");
+        page.click(".projected-tally button[aria-label^=Reveal]", 0);
+        page.awaitText(".projected-tally", revealed);
+        Screenshots.save("hosted-tally", page);
+    }
+
     @Then("the trainer sees {int} seats that are done, and opens the view of the last")
     public void trainerSees(int seats) throws IOException {
         openBrowser("Ada", host.trainersPage());
