@@ -164,6 +164,8 @@
             <lab.tls>${lab.tls}</lab.tls>
             <labctl.ownJava>${project.basedir}/../labctl/bin/launch</labctl.ownJava>
             <serenity.outputDirectory>${serenity.report}</serenity.outputDirectory>
+            <!-- Below the pages' idle timeout: unlike a browser, this client resends no POST. -->
+            <jdk.httpclient.keepalive.timeout>10</jdk.httpclient.keepalive.timeout>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -87,12 +87,21 @@ final class ClassParticipant {
         return read((_, running) -> running == 0);
     }
 
+    /** The page, too, polls again when its connection was closed. */
+    private HttpResponse<String> poll() throws IOException, InterruptedException {
+        try {
+            return post("/console/poll", Map.of("after", after));
+        } catch (IOException _) {
+            return post("/console/poll", Map.of("after", after));
+        }
+    }
+
     /** Reads until the text and the number of running commands satisfy the condition. */
     String read(BiPredicate<String, Integer> isComplete) throws IOException, InterruptedException {
         var text = new StringBuilder();
         var deadline = Deadline.in(TIMEOUT, Clock.SYSTEM);
         while (true) {
-            var response = post("/console/poll", Map.of("after", after));
+            var response = poll();
             assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
             var update = Json.read(response.body());
             after = update.path("last").asLong();
