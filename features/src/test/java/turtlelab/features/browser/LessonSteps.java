@@ -40,6 +40,7 @@ public final class LessonSteps {
         int steps = page().count("#steps button");
         for (int step = 1; step <= steps; step++) {
             theLessonSays("Step " + step + " of");
+            page().await("it is set up", () -> !page().text("#reading").contains("Setting up"));
             completeStep();
             if (step < steps) {
                 page().press("Next");

@@ -42,7 +42,7 @@ public final class LessonSource implements LabEventSource {
         }
     }
 
-    private Optional<LabEvent> poll() throws InterruptedException {
+    Optional<LabEvent> poll() throws InterruptedException {
         try {
             return Optional.of(checker.check().map(this::event).orElseGet(this::none));
         } catch (InvalidLessonException | LabException | UncheckedIOException _) {
@@ -58,7 +58,9 @@ public final class LessonSource implements LabEventSource {
         var why =
                 Optional.of(session.placeholders().expand(lesson.why()))
                         .filter(_ -> progress.isFinished());
-        var texts = new ArrayList<>(List.of(lesson.goal(), session.text()));
+        // Until then, the text's commands have placeholders for their addresses.
+        var text = progress.hasBegun() ? session.text() : "Setting up this step …";
+        var texts = new ArrayList<>(List.of(lesson.goal(), text));
         texts.addAll(session.hints());
         var controls = controls(session);
         texts.addAll(controls.choices());
@@ -78,7 +80,7 @@ public final class LessonSource implements LabEventSource {
                 lesson.goal(),
                 progress.step(),
                 progress.steps(),
-                session.text(),
+                text,
                 session.prediction(),
                 unmet,
                 session.hints(),
@@ -102,7 +104,7 @@ public final class LessonSource implements LabEventSource {
                         session.result());
         return new LabEvent.StepControls(
                 session.progress().began(),
-                session.commands(),
+                progress.hasBegun() ? session.commands() : List.of(),
                 question.map(LiveQuestion::ask),
                 question.map(LiveQuestion::choices).orElse(List.of()),
                 session.lesson().uses("incident"),
