@@ -84,12 +84,8 @@ class StreamsTest {
 
     @Test
     void requireLeaderRejectsWithoutALeaderAndClosesTheStreamIfItStaysLost() throws Exception {
-        var demand = new Metadata();
-        demand.put(RequireLeaderFilter.HEADER, "true");
         var channel = channel();
-        var stub =
-                LeaseGrpc.newStub(channel)
-                        .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(demand));
+        var stub = requiringLeader(channel);
         var observer = new RecordingObserver();
         stub.leaseKeepAlive(observer).onNext(id(1));
         assertThat(observer.next()).isEqualTo("1");
@@ -109,6 +105,27 @@ class StreamsTest {
         stub.leaseKeepAlive(second);
         assertThat(second.next()).isEqualTo("UNAVAILABLE");
         channel.shutdownNow();
+    }
+
+    /** The clients of a crashed leader reconnect during the election, and a refusal ends them. */
+    @Test
+    void requireLeaderAdmitsStreamsUntilAWholeElectionTimeoutHasPassed() throws Exception {
+        var channel = channel();
+        port.echo.replica.loseLeader();
+        for (var expected : new String[] {"1", "1", "UNAVAILABLE"}) {
+            var observer = new RecordingObserver();
+            requiringLeader(channel).leaseKeepAlive(observer).onNext(id(1));
+            assertThat(observer.next()).isEqualTo(expected);
+            port.echo.leader.tick();
+        }
+        channel.shutdownNow();
+    }
+
+    private static LeaseGrpc.LeaseStub requiringLeader(ManagedChannel channel) {
+        var demand = new Metadata();
+        demand.put(RequireLeaderFilter.HEADER, "true");
+        return LeaseGrpc.newStub(channel)
+                .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(demand));
     }
 
     @Test
