@@ -83,7 +83,9 @@ class EtcdVersionsIT {
             lab.succeed("up 1 --engine etcd" + newer);
             lab.script("labctl ctl put a 1; labctl ctl put a 2; labctl ctl snapshot save etcd.db");
             var hash = lab.succeed("ctl endpoint hashkv").strip().replaceFirst(".* ", "");
-            assertThat(lab.script("etcdutl hashkv etcd.db")).isEqualTo(hash + ", 3, -1\n");
+            assertThat(lab.script("etcdutl hashkv etcd.db 2>warning"))
+                    .isEqualTo(hash + ", 3, -1\n");
+            assertThat(folder.resolve("warning")).content().contains("3.5 does not accept");
             assertThat(lab.script("etcdutl snapshot status etcd.db"))
                     .isEqualTo(lab.script(programs + "/etcdutl snapshot status etcd.db"));
 
