@@ -29,6 +29,8 @@
          time. Use -Dtest.java= for long simulations. -->
     <test.java>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=128m</test.java>
     <test.access>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.access>
+    <!-- H2 asserts on a chunk's metadata before our checksum is compared. A node runs without -ea. -->
+    <test.assertions>-da:org.h2.mvstore.Chunk</test.assertions>
     <!-- A test that hangs is interrupted and fails, after all threads have been printed. -->
     <test.limit>15m</test.limit>
     <test.deadline>-Djunit.jupiter.execution.timeout.default=${test.limit} -Djunit.jupiter.execution.timeout.threaddump.enabled=true</test.deadline>
@@ -398,7 +400,7 @@
             <forkCount>${test.processes}</forkCount>
             <runOrder>alphabetical</runOrder>
             <excludedGroups>${test.long}</excludedGroups>
-            <argLine>${test.java} ${test.access} ${test.deadline} -Dtest.process=${surefire.forkNumber}</argLine>
+            <argLine>${test.java} ${test.access} ${test.assertions} ${test.deadline} -Dtest.process=${surefire.forkNumber}</argLine>
             <properties>
               <configurationParameters>${test.junit}</configurationParameters>
             </properties>
@@ -412,7 +414,7 @@
             <forkCount>${it.processes}</forkCount>
             <runOrder>alphabetical</runOrder>
             <excludedGroups>${test.long}</excludedGroups>
-            <argLine>${test.java} ${test.access} ${test.deadline} -Dtest.process=${surefire.forkNumber}</argLine>
+            <argLine>${test.java} ${test.access} ${test.assertions} ${test.deadline} -Dtest.process=${surefire.forkNumber}</argLine>
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <environmentVariables>
               <TURTLE_AOT>wait</TURTLE_AOT>

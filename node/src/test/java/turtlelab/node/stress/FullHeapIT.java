@@ -82,8 +82,9 @@ final class FullHeapIT {
                             node.entry() + "," + learner.entry(),
                             "--initial-cluster-state=existing")) {
                 awaitIndex(learner, process, appliedIndex(node));
+                // A second one follows if the leader no longer has the entries after the first.
                 assertThat(learner.fetch("/metrics"))
-                        .containsPattern("etcd_snap_db_save_total_duration_seconds_count 1");
+                        .containsPattern("etcd_snap_db_save_total_duration_seconds_count [12]\\b");
                 process.stop();
                 process.exitWithin(30);
             }

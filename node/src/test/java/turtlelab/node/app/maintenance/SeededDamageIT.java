@@ -144,6 +144,7 @@ class SeededDamageIT {
             image.writeTo(node.directory());
             var refusal = catchThrowable(() -> node.start(node.entry()));
             if (refusal != null) {
+                assertThat(refusal).isInstanceOf(Exception.class);
                 assertThat(DataDirImage.of(node.directory()).differencesTo(image))
                         .as("%s", refusal)
                         .isEmpty();
