@@ -82,7 +82,7 @@ final class FullHeapIT {
                             node.entry() + "," + learner.entry(),
                             "--initial-cluster-state=existing")) {
                 awaitIndex(learner, process, appliedIndex(node));
-                // A second one follows if the leader no longer has the entries after the first.
+                // Two if its start took ten election timeouts: the leader then drops the entries.
                 assertThat(learner.fetch("/metrics"))
                         .containsPattern("etcd_snap_db_save_total_duration_seconds_count [12]\\b");
                 process.stop();
