@@ -122,9 +122,11 @@ class FullClassIT {
         }
         Collections.sort(latencies);
         Collections.sort(megabytes);
+        long total = megabytes.stream().mapToLong(it -> it).sum();
         System.out.printf(
                 "PSS per seat: %d MB; of each process: %s%nidle: %.2f cores%nms for a put: %s%n",
-                megabytes.stream().mapToLong(it -> it).sum() / SEATS, megabytes, cores, latencies);
+                total / SEATS, megabytes, cores, latencies);
+        assertThat(total).as("MB that doctor estimates").isLessThan(600 + 390L * SEATS);
     }
 
     private static Duration sumCpu(List<ProcessHandle> processes) {

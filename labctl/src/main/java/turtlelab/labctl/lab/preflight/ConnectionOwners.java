@@ -68,11 +68,8 @@ public final class ConnectionOwners {
             ProcSockets.filesOf(pid).forEach(file -> byFile.put(file, pid));
         }
         var owners = new HashMap<String, Long>();
-        for (var row : ProcSockets.rows().toList()) {
-            var pid = byFile.get(row.file());
-            if (pid != null) {
-                owners.put(ipv4(row.local()) + ipv4(row.remote()), pid);
-            }
+        for (var row : ProcSockets.rows(it -> byFile.containsKey(it.file())).toList()) {
+            owners.put(ipv4(row.local()) + ipv4(row.remote()), byFile.get(row.file()));
         }
         return owners;
     }

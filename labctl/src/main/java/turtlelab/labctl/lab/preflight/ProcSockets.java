@@ -56,7 +56,7 @@ public final class ProcSockets {
     public static List<InetSocketAddress> connectedTo(
             List<InetSocketAddress> addresses, List<Long> pids) {
         var files = pids.stream().flatMap(it -> filesOf(it).stream()).collect(Collectors.toSet());
-        var remotes = rows().filter(it -> files.contains(it.file())).map(Row::remote).toList();
+        var remotes = rows(it -> files.contains(it.file())).map(Row::remote).toList();
         return addresses.stream()
                 .filter(it -> remotes.stream().anyMatch(remote -> remote.endsWith(encode(it))))
                 .toList();
@@ -67,19 +67,21 @@ public final class ProcSockets {
     }
 
     static Optional<Row> find(Predicate<Row> wanted) {
-        return rows().filter(wanted).findFirst();
+        return rows(wanted).findFirst();
     }
 
-    static Stream<Row> rows() {
-        return TABLES.stream().flatMap(it -> rowsOf(it).stream());
+    /** Filters while it reads: a whole table outlives young collections, and grows the heap. */
+    static Stream<Row> rows(Predicate<Row> wanted) {
+        return TABLES.stream().flatMap(it -> rowsOf(it, wanted).stream());
     }
 
-    private static List<Row> rowsOf(Path table) {
+    private static List<Row> rowsOf(Path table, Predicate<Row> wanted) {
         try (var lines = Files.lines(table)) {
             return lines.skip(1)
                     .map(line -> SPACES.split(line.strip(), FIELDS + 1))
                     .filter(it -> it.length >= FIELDS)
                     .map(it -> new Row(it[1], it[2], it[3], it[7], it[9]))
+                    .filter(wanted)
                     .toList();
         } catch (IOException | UncheckedIOException _) {
             return List.of();
