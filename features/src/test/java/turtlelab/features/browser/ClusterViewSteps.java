@@ -7,6 +7,7 @@ import io.cucumber.java.en.Given;
 import io.cucumber.java.en.Then;
 import io.cucumber.java.en.When;
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.openqa.selenium.Keys;
 
@@ -191,13 +192,25 @@ public final class ClusterViewSteps {
     private void stepUntil(BooleanSupplier reached) {
         for (int steps = 0; !reached.getAsBoolean(); steps++) {
             assertThat(steps).as("steps").isLessThan(MAX_STEPS);
-            var first = page().firstHeld();
-            page().press(first.isEmpty() ? "Advance time" : "Deliver");
+            var first = pressNextStep();
             page().await("the step is done", () -> page().count("[data-kind=waiting]") == 0);
             if (!first.isEmpty()) {
                 page().await("the message has gone", () -> !page().firstHeld().equals(first));
             }
         }
+    }
+
+    /** Returns the message that it delivered, if any. One of a killed node may vanish meanwhile. */
+    private static String pressNextStep() {
+        var first = new AtomicReference<>("");
+        page().await(
+                        "a button for the next step",
+                        () -> {
+                            first.set(page().firstHeld());
+                            page().pressNow(first.get().isEmpty() ? "Advance time" : "Deliver");
+                            return true;
+                        });
+        return first.get();
     }
 
     private boolean isSucceeded() {
